@@ -99,13 +99,6 @@ module.exports = {
       to: { path: ['view-model', 'display\\.ts$', '^src/protocols/[^/]+/text/'] },
     },
     {
-      name: 'adapter-only-at-the-boundary',
-      severity: 'error',
-      comment: 'Only users’ protocols get their facts from a view model. Built-in ones declare them.',
-      from: { pathNot: [test, '^src/api/index\\.ts$', '^src/protocols/kit/protocol\\.ts$'] },
-      to: { path: 'view-model-adapter\\.ts$' },
-    },
-    {
       name: 'no-test-imports',
       severity: 'error',
       comment: 'A test may import anything, and nothing else may import a test.',
@@ -162,8 +155,6 @@ module.exports = {
     },
   ],
   options: {
-    // It adds to the types of several layers, and only the package's declarations include it.
-    exclude: { path: 'old-name-types\\.d\\.ts$' },
     doNotFollow: { path: 'node_modules' },
     tsPreCompilationDeps: true,
     tsConfig: { fileName: 'tsconfig.json' },

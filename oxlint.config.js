@@ -43,8 +43,7 @@ const presenters = [
   'src/{views,app}/**',
   // They build, load or try out a view model.
   'src/api/**',
-  'src/engine/old-names.ts',
-  'src/protocols/{kit/protocol,kit/view-model-adapter,leaderless/byzantine-paxos}.ts',
+  'src/protocols/{kit/protocol,leaderless/byzantine-paxos}.ts',
   'src/course/exercise/student-protocol.ts',
   'src/playback/player/hide-marks.ts',
   'src/node/cli/{commands/explore,project/diagnose}.ts',

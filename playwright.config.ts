@@ -18,7 +18,7 @@ const CI_FILES = {
   followALesson: ['lessons', 'invited-moves', 'questions', 'tasks', 'phone-lesson'],
   crashAndPartition: ['lab', 'partition-drag', 'explanations', 'keyboard'],
   present: ['presentation', 'clicker', 'demos'],
-  releases: ['upgrade', 'upgrade-work', 'offline-upgrade'],
+  releases: ['upgrade', 'upgrade-work'],
 };
 
 // Playwright searches a test's project, file, titles and tags, joined by spaces.

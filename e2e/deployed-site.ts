@@ -38,10 +38,6 @@ export class Site {
   readonly #server: Server;
   /** Whether the second build is deployed. */
   isNew = false;
-  /** The folder of the first build. */
-  folder = 'dist';
-  /** Replaces the first build's service worker. */
-  firstWorker: string | undefined;
   #isDown = false;
   /** All requested files. */
   readonly requested: string[] = [];
@@ -95,7 +91,7 @@ export class Site {
 
   /** A file of the build that is deployed. */
   #built(path: string): string | Buffer {
-    const file = readFileSync(this.isNew ? `dist/${this.#oldPath(path)}` : `${this.folder}/${path}`);
+    const file = readFileSync(`dist/${this.isNew ? this.#oldPath(path) : path}`);
     if (!/\.(html|js|css)$/.test(path)) return file;
     if (!this.isNew) return this.hidden ? String(file).replace(this.hidden, 'hidden') : String(file);
     // Without the lookbehind, the search is quadratic in the single file's long runs of Base64.
@@ -104,9 +100,8 @@ export class Site {
       .replace('"index.html","revision":"', '$&new');
   }
 
-  /** The service worker, with a list that matches the simulated build. A real build keeps its own hashes. */
+  /** The service worker, with a list that matches the simulated build. */
   #worker(): string {
-    if (!this.isNew && this.firstWorker !== undefined) return this.firstWorker;
     const script =
       this.#workers.get(this.isNew) ??
       String(this.#built('offline.js')).replace(/(?<=^self\.parleyFiles=).*(?=;$)/m, (list) =>

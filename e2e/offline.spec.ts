@@ -18,29 +18,16 @@ const WITH_BUILD = /Not stored yet: the teaching pages, the lesson editor and HT
 test.describe('with the service worker', () => {
   test.use({ serviceWorkers: 'allow' });
 
-  for (const hasButton of [true, false])
-    test(`a cached build ${hasButton ? 'offers' : 'without an update button gets'} the update when asked for a new lesson`, async ({
-      page,
-    }) => {
-      site.uncached = contentFiles();
-      site.hidden = hasButton ? /pbft-three-phases/g : /pbft-three-phases|data-offers-updates/g;
-      await installOffline(page, address);
-      site.isNew = true;
-      await page.goto('about:blank');
-      await page.goto(`${address}#/lesson/pbft-three-phases`);
-      await expect(page.getByText('There is no lesson')).toBeVisible();
-      if (hasButton) await page.getByRole('button', { name: 'Update and reload' }).click();
-      await expect(figure(page)).toBeVisible({ timeout: 200_000 });
-    });
-
-  test('a cached build that stays on its own page for joining gets the update', async ({ page }) => {
+  test('a cached build offers the update when asked for a new lesson', async ({ page }) => {
     site.uncached = contentFiles();
+    site.hidden = /pbft-three-phases/g;
     await installOffline(page, address);
     site.isNew = true;
     await page.goto('about:blank');
-    await page.goto(`${address}#/join/BCDFG`);
-    await expect(page).toHaveURL(`${address}?updated=1#/join/BCDFG`, { timeout: 200_000 });
-    await expect(page.locator('script[type=module]')).toHaveAttribute('src', /~\.js$/);
+    await page.goto(`${address}#/lesson/pbft-three-phases`);
+    await expect(page.getByText('There is no lesson')).toBeVisible();
+    await page.getByRole('button', { name: 'Update and reload' }).click();
+    await expect(figure(page)).toBeVisible({ timeout: 200_000 });
   });
 
   test('the course works offline at once and Build once opened, also in a new version that waits for consent @ci', async ({

@@ -25,7 +25,7 @@ const FORBIDDEN = [
 const EXCEPTIONS = [
   // What earlier releases stored.
   'compat/state-fields.ts',
-  // Protocols that were written before they could declare anything.
+  // The defaults of users' protocols that declare nothing.
   'kit/view-model-adapter.ts',
   // Short labels for the protocols that its chart compares.
   'cost/CostPage.tsx',

@@ -6,19 +6,13 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { STRIP_TYPES } from './programs.mjs';
 
-/** Earlier names of benchmarks, which still select them. @type {Record<string, string>} */
-const ALIASES = { 'bench/checker.bench.ts': 'bench/explore.bench.ts' };
-
 const isListing = process.argv.includes('--list');
 const flags = process.argv.slice(2).filter((word) => word.startsWith('--'));
 const wanted = process.argv.slice(2).filter((word) => !flags.includes(word));
 const files = (existsSync('bench') ? readdirSync('bench') : [])
   .map((name) => `bench/${name}`)
   .filter((name) => name.endsWith('.bench.ts'))
-  .filter(
-    (name) =>
-      wanted.length === 0 || wanted.some((word) => name.includes(word) || ALIASES[name]?.includes(word)),
-  )
+  .filter((name) => wanted.length === 0 || wanted.some((word) => name.includes(word)))
   .sort();
 
 if (files.length === 0) {

@@ -1,6 +1,5 @@
 /** The output and exit codes of the model checker's command line. */
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 
 interface Result {
@@ -37,7 +36,7 @@ afterEach(() => {
 
 describe('npm run checker', () => {
   it('exits with 3 and prints a transcript on a violation', () => {
-    const words = 'paxos --off PSW-PHASE1 --search dice --seconds 280'.split(' ');
+    const words = 'paxos --off PSW-PHASE1 --search random --seconds 280'.split(' ');
     const command = ['--import', 'tsx', 'tools/checker.ts', ...words];
     const { status, stdout: out } = spawnSync(process.execPath, command, { encoding: 'utf8' });
     expect(status).toBe(3);
@@ -51,7 +50,7 @@ describe('npm run checker', () => {
     const { status, out } = await check(
       'raft',
       '--search',
-      'breadth',
+      'exhaustive',
       '--nodes',
       '2',
       '--depth',
@@ -59,14 +58,10 @@ describe('npm run checker', () => {
       '--json',
     );
     expect(status).toBe(0);
-    const { found, ending, standing, wish, progress, settings } = JSON.parse(out) as Record<
-      string,
-      Record<string, unknown>
-    >;
-    expect([progress, settings]).toEqual([standing, wish]);
+    const { found, ending, progress, settings } = JSON.parse(out) as Record<string, Record<string, unknown>>;
     expect([found, ending]).toEqual([undefined, 'exhausted']);
-    expect(standing).toMatchObject({ depth: 4 });
-    expect(wish?.start).toMatchObject({ options: 'server:2' });
+    expect(progress).toMatchObject({ depth: 4 });
+    expect(settings?.start).toMatchObject({ options: 'server:2' });
   });
 
   it('states the cluster, bounds, faults and warnings, in text and in JSON', async () => {
@@ -77,7 +72,8 @@ describe('npm run checker', () => {
     expect(out).toMatch(/Not explored +Byzantine behavior$/m);
     expect(out).toMatch(/^warning: No request completed/m);
     expect(JSON.parse((await check(...words, '--json')).out)).toMatchObject({
-      standing: {
+      progress: {
+        unexercised: { switches: [], properties: ['READ'] },
         explored: {
           exhaustive: {
             clusters: ['4 servers and 1 client'],
@@ -86,14 +82,13 @@ describe('npm run checker', () => {
           },
         },
       },
-      progress: { unexercised: { switches: [], properties: ['READ'] } },
       warnings: { length: 3 },
     });
   });
 
   it('uses a guide that fits --nodes, and names one that does not', { tags: 'slow' }, async () => {
     const without = (nodes: string) =>
-      check('raft', '--off', 'SW-COMMIT-TERM', '--nodes', nodes, '--search', 'dice', '--seconds', '0.1');
+      check('raft', '--off', 'SW-COMMIT-TERM', '--nodes', nodes, '--search', 'random', '--seconds', '0.1');
     const left = /^skipped a guide .* \(server: 3\): S1 and S2 take turns/m;
     expect((await without('5')).out).toMatch(left);
     expect((await without('3')).out).not.toMatch(left);
@@ -110,33 +105,5 @@ describe('npm run checker', () => {
     expect(status).toBe(2);
     expect(error).toContain(why);
     expect(error).toContain('npm run checker -- PROTOCOL');
-  });
-});
-
-describe('names from earlier releases', () => {
-  it('keeps every released npm script, with explore as an alias of checker', () => {
-    const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as {
-      scripts: Record<string, string>;
-    };
-    const released =
-      `start build build:single preview test check fuzz firefox explore checker bench pictures lesson
-      syllabus types lint format format:check unit e2e arch diagram deadcode size`.split(/\s+/);
-    expect(Object.keys(scripts)).toEqual(expect.arrayContaining(released));
-    expect(scripts.explore).toBe(scripts.checker);
-  });
-
-  it('accepts --errands, and writes errands and deeds in JSON', async () => {
-    const { out } = await check(...'raft --off SW-VOTE1 --search breadth --errands 1 --json'.split(' '));
-    const { found, wish } = JSON.parse(out) as Record<string, Record<string, Record<string, unknown>>>;
-    expect(wish).toMatchObject({ bounds: { adminCommands: 1, errands: 1 }, start: { deeds: '' } });
-    expect(found!.start!.deeds).toContain('SW-VOTE1');
-    expect(found!.start!.deeds).toBe(found!.start!.userActions);
-  });
-
-  it('selects the checker benchmark by the name explore', () => {
-    const { stdout } = spawnSync(process.execPath, ['tools/bench.mjs', 'explore', '--list'], {
-      encoding: 'utf8',
-    });
-    expect(stdout.trim()).toBe('bench/checker.bench.ts');
   });
 });

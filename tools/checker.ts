@@ -1,4 +1,4 @@
-/** `npm run checker` and `npm run explore`: `parley explore`, run from the sources. */
+/** `npm run checker`: `parley explore`, run from the sources. */
 import { runCommand } from '../src/node/cli/command.ts';
 import { explore } from '../src/node/cli/commands/explore.ts';
 

@@ -1,4 +1,4 @@
-/** The facts of users' protocols: declared, derived from the run, or read from an older view model. */
+/** The facts of users' protocols: declared, derived from the run, or read from the view model. */
 import { describe, expect, it } from 'vitest';
 import { listEvents } from '../app/parts/explanation/event-list.ts';
 import { answerTo } from '../playback/explanation/answers/questions.ts';
@@ -121,7 +121,7 @@ describe('keyEvent', () => {
   });
 });
 
-describe('an older protocol', () => {
+describe('a protocol that says what its state means only by drawing it', () => {
   const nodeDisplay = ({ state }: Node<State>) => ({
     role: `${state.role} of something`,
     mark: state.role === 'leader' ? 'crown' : 'none',
@@ -147,16 +147,6 @@ describe('an older protocol', () => {
     );
     const { first, world } = elected(protocol);
     expect(protocol.facts.node(first, world)).toMatchObject({ leads: false, epoch: 9, vote: 'dog' });
-  });
-
-  it('keeps the words of its headlines, and merges those that repeat', () => {
-    const headline = ({ message }: { message?: { from: string; body: { type: string } } }) =>
-      message?.body.type === 'Vote'
-        ? { sign: 'settled', says: 'S1 has a vote', more: 'in this term' }
-        : undefined;
-    const { events, texts } = elected(election({}, { viewModel: { headline } }));
-    expect(texts).toEqual(['S1 has a vote in this term.']);
-    expect(events).toMatchObject([{ subject: 'S1' }]);
   });
 
   it('reports a change of its main field if it declares nothing', () => {

@@ -1,10 +1,10 @@
 /** The public API for protocol authors: what `import … from 'parley'` provides. See docs/reference/protocol-api.md. */
 import type { Action } from '../engine/action.ts';
-import { withCurrentNames, withOldNames } from '../engine/old-names.ts';
 import { type NodeId, nodeOf as findNode, type World } from '../engine/world.ts';
 import { defineProtocol as withDefaults } from '../protocols/kit/protocol.ts';
-import { withFactsFromViewModel } from '../protocols/kit/view-model-adapter.ts';
 import { checkedKeyEvent, withCheckedDeclarations, checkedQuorum } from './checked-declarations.ts';
+import { checkedViewModel } from './checked-view-model.ts';
+import { withFactsFromViewModel } from '../protocols/kit/view-model-adapter.ts';
 import { validateDefinition } from './validate.ts';
 import { formatObject } from './format.ts';
 import { checkedInvariant } from './checked-invariant.ts';
@@ -15,7 +15,6 @@ import { ownLemmas } from './own-lemmas.ts';
 import type { OwnLemma, ProtocolSpec } from '../protocols/kit/definition.ts';
 
 export { type Effect, forget, note, send, set, start, sendSigned, stop } from '../engine/effect.ts';
-export { type Happening, type Portrait, state } from '../engine/old-names.ts';
 export { kindFromHandlers } from './handlers/kind.ts';
 export type { HandlerNode, Handlers, HandlerState } from './handlers/types.ts';
 export type { KeyEvent } from '../engine/key-event.ts';
@@ -42,9 +41,12 @@ export type { Action, NodeId, World };
 
 /** Builds a protocol, with defaults for the optional parts. Throws an error that lists the definition's mistakes. */
 export const defineProtocol: typeof withDefaults = (written) => {
-  const current = withCurrentNames(written);
-  validateDefinition(current);
-  const definition = { ...current, ...(current.keyEvent && { keyEvent: checkedKeyEvent(current.keyEvent) }) };
+  validateDefinition(written);
+  const definition = {
+    ...written,
+    ...(written.keyEvent && { keyEvent: checkedKeyEvent(written.keyEvent) }),
+    ...(written.viewModel && { viewModel: checkedViewModel(written.viewModel) }),
+  };
   const properties = Object.fromEntries(
     Object.entries(definition.properties).map(([id, one]) => [
       id,
@@ -63,14 +65,12 @@ export const defineProtocol: typeof withDefaults = (written) => {
   };
   const quorum = protocol.quorum && checkedQuorum(protocol.quorum);
   const lemmas = definition.lemmas && ownLemmas(definition.lemmas as Record<string, OwnLemma>, spec.cite);
-  return withOldNames(
-    withFactsFromViewModel(spec, {
-      ...protocol,
-      viewModel,
-      ...(lemmas && { lemmas }),
-      ...(quorum && { quorum }),
-    }),
-  );
+  return withFactsFromViewModel(spec, {
+    ...protocol,
+    viewModel,
+    ...(lemmas && { lemmas }),
+    ...(quorum && { quorum }),
+  });
 };
 
 /** The action that submits a command to a node, for use in `requests`. */

@@ -1,5 +1,6 @@
 /** Checks the shape and cross-references of a definition. Protocol files are run without a type check. */
 import * as v from 'valibot';
+import type { Adversary } from '../engine/adversary.ts';
 import { listOf } from '../engine/pseudocode.ts';
 import { didYouMean, isId } from '../engine/spelling.ts';
 import type { Teaching } from '../engine/teaching.ts';
@@ -30,14 +31,18 @@ const byName = <S extends v.GenericSchema>(schema: S) => v.record(text, schema, 
 const COUNT = 'must be a whole number of nodes';
 const counts = byName(v.pipe(v.number(COUNT), v.integer(COUNT), v.minValue(0, COUNT)));
 
+export const unknownKey = (key: string, keys: readonly string[]): string =>
+  `is not a known key; ${didYouMean(key, keys) ?? `use one of: ${keys.join(', ')}`}`;
+
 /** An object that rejects unknown keys, because a misspelled optional key would be ignored silently. */
-const object = <E extends v.ObjectEntries>(entries: E) =>
+export const object = <E extends v.ObjectEntries>(entries: E) =>
   v.strictObject(entries, ({ expected, input }) => {
     if (expected === 'Object') return 'must be an object';
-    if (expected !== 'never') return 'is missing';
-    const keys = Object.keys(entries);
-    return `is not a known key; ${didYouMean(String(input), keys) ?? `use one of: ${keys.join(', ')}`}`;
+    return expected === 'never' ? unknownKey(String(input), Object.keys(entries)) : 'is missing';
   });
+
+/** Entries for keys whose values are not checked. */
+export const anyOf = <const K extends readonly string[]>(...keys: K) => v.entriesFromList(keys, unchecked);
 
 const rule = v.pipe(
   v.unknown(),
@@ -172,6 +177,11 @@ const teaching = object({
   lab: v.optional(object({ scenarios: texts, prompts: list(prompt) })),
 } satisfies Record<keyof Teaching, unknown>);
 
+const adversary = object({
+  ...anyOf('ways', 'read', 'say', 'otherAudience', 'forgery', 'statements', 'worst'),
+  tampering: v.nullish(object(anyOf('authenticated', 'replacements', 'rewrite', 'signedAgain'))),
+} satisfies Record<keyof Adversary, unknown>);
+
 const definition = object({
   id,
   title: text,
@@ -206,7 +216,7 @@ const definition = object({
   viewModel: unchecked,
   keyEvent: optionalCallback,
   isRefusal: optionalCallback,
-  adversary: unchecked,
+  adversary: v.nullish(adversary),
   inRounds: unchecked,
   requests: optionalCallback,
   waiting: optionalCallback,
@@ -319,16 +329,23 @@ function* referenceIssues(spec: v.InferOutput<typeof definition>): Generator<Def
   yield* unknown('property', spec.unsafe ?? [], 'unsafe');
 }
 
+/** Throws a `DefinitionError` if the part of a definition at `path` does not fit its schema. */
+export function validate<S extends v.GenericSchema>(
+  schema: S,
+  input: unknown,
+  ...path: string[]
+): v.InferOutput<S> {
+  const result = v.safeParse(schema, input);
+  if (result.success) return result.output;
+  throw new DefinitionError(
+    result.issues.map(({ path: rest = [], message }) =>
+      issueAt([...path, ...rest.map(({ key }) => String(key))], message),
+    ),
+  );
+}
+
 /** Throws a `DefinitionError` if the argument of `defineProtocol` has mistakes. */
 export function validateDefinition(input: unknown): void {
-  const result = v.safeParse(definition, input);
-  const issues = result.success
-    ? [...referenceIssues(result.output)]
-    : result.issues.map(({ path = [], message }) =>
-        issueAt(
-          path.map(({ key }) => String(key)),
-          message,
-        ),
-      );
+  const issues = [...referenceIssues(validate(definition, input))];
   if (issues.length > 0) throw new DefinitionError(issues);
 }

@@ -1,5 +1,4 @@
 /** Rule dispatch: runs the rules of one node for one stimulus and applies their effects. */
-import { OldContextNames } from './old-context-names.ts';
 import type { Effect, Note } from './effect.ts';
 import { sameContent } from './fingerprint.ts';
 import type { Fired } from './event.ts';
@@ -35,7 +34,7 @@ const TIMEOUT_STREAM = 7;
 const RULE_STREAM = 8;
 
 /** Accumulates one node's changes and messages during a step. It is also the context passed to rules. */
-export class NodeTurn extends OldContextNames implements Context<unknown, Body> {
+export class NodeTurn implements Context<unknown, Body> {
   self: unknown;
   message: Message['body'];
   from: NodeId;
@@ -60,7 +59,6 @@ export class NodeTurn extends OldContextNames implements Context<unknown, Body> 
   private readonly config: NodeConfig;
 
   constructor(world: World, node: Node, config: NodeConfig, incoming: Incoming) {
-    super();
     this.world = world;
     this.node = node;
     this.config = config;

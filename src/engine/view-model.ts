@@ -30,15 +30,11 @@ export type * from './view-model/phases.ts';
 export type * from './view-model/received.ts';
 export type * from './view-model/valency.ts';
 
-/** The illustrations that can replace the network figure. An interface, so that `old-name-types.d.ts` can add their earlier names. */
-export interface Sceneries {
-  /** The generals' camp. */
-  readonly camp: true;
-  /** Ticket machines and their customers. */
-  readonly 'ticket-office': true;
-  /** Three processes whose messages the user delivers, with the decisions that are still reachable. */
-  readonly valency: true;
-}
+/**
+ * The illustrations that can replace the network figure: the generals' camp, ticket machines with their customers, and three
+ * processes whose messages the user delivers, with the decisions that are still reachable.
+ */
+export const SCENERIES = ['camp', 'ticket-office', 'valency'] as const;
 
 /** The queries that views make of a protocol. All must be pure functions. */
 export interface ViewModel {
@@ -108,7 +104,7 @@ export interface ViewModel {
   /** The lab opens with the logs instead of the network. */
   readonly isAboutLogs?: boolean;
   /** Replaces the network figure with an illustration. */
-  readonly scenery?: keyof Sceneries;
+  readonly scenery?: (typeof SCENERIES)[number];
   /** Whether the run is within the protocol's fault bound. */
   faultBound?(world: World, history?: unknown): FaultBound | undefined;
   /** The nodes that the properties do not cover, including those that failed earlier and look correct now. */

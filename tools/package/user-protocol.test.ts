@@ -50,7 +50,7 @@ describe('the default drawing', () => {
   });
 
   it('only fills in what the definition’s own view model leaves out', async () => {
-    const own = "portrait: { face: () => ({ role: 'mine', mark: 'crown' }) }, scenarios:";
+    const own = "viewModel: { nodeDisplay: () => ({ role: 'mine', mark: 'crown' }) }, scenarios:";
     const { display } = firstNodeOf(await protocolIn(declaredTendermint.replace('scenarios:', own)), []);
     expect(display).toEqual({ role: 'mine', mark: 'crown', epoch: { word: 'round', number: 0 } });
   });

@@ -89,7 +89,11 @@ export const SUBJECTS: readonly Subject[] = [
   { name: 'frame-lab', at: '?embed=1#/lab/paxos/duel?at=24', size: 'frame' },
   { name: 'frame-pair', at: '?embed=1#/lesson/raft-why-every-rule.latest/far', size: 'square' },
   { name: 'frame-phone', at: '?embed=1#/lesson/generals-camp.latest/traitor', size: 'phone' },
-  { name: 'frame-hall', at: '?embed=1&look=hall#/lesson/raft-diverging-logs.latest/nap', size: 'frame' },
+  {
+    name: 'frame-hall',
+    at: '?embed=1&look=presentation#/lesson/raft-diverging-logs.latest/nap',
+    size: 'frame',
+  },
   { name: 'speaker', at: '#/speaker/0123456789abcdef01234567/raft-diverging-logs/nap' },
   { name: 'handout', at: '#/handout/raft-one-leader?notes=1', full: true },
   { name: 'handout-camps', at: '#/handout/generals-seven', full: true },

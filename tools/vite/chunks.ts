@@ -36,9 +36,6 @@ const WORKBENCH = new RegExp(
   ].join('|'),
 );
 
-/** The workbench imports these, but only a user's own protocol runs them. */
-const OLD_API = /\/src\/(engine\/old-names|protocols\/kit\/view-model-adapter)\.ts/;
-
 /** The picture of the logs. The table of logs and the legend each use some of it, which would split it into small files. */
 const LOGS =
   /\/src\/views\/(shared\/(logs\/(?!SetLines)\w+|value\/useEntryFocus)|figures\/network\/logs\/(Picture|display))\.ts/;
@@ -88,8 +85,6 @@ export function chunks(): Plugin {
     apply: 'build',
     // The site reads only the version from it.
     load: (id) => (id === MANIFEST ? JSON.stringify({ version: manifest.version }) : undefined),
-    // Otherwise, the workbench would load them for their side effects.
-    transform: { filter: { id: OLD_API }, handler: () => ({ moduleSideEffects: false }) },
     buildEnd() {
       const inWorkers = modulesOfWorkers(this);
       const workbench = reachable(
@@ -110,7 +105,6 @@ export function chunks(): Plugin {
               name.endsWith('.css') ? 'assets/a[hash:7].css' : 'assets/[name]-[hash][extname]',
             codeSplitting: {
               groups: [
-                { name: 'old-api', test: OLD_API, priority: 2, includeDependenciesRecursively: false },
                 { name: 'simulator', test: (id) => simulator.has(id), priority: 1 },
                 { name: 'workbench', test: WORKBENCH },
                 { name: 'raft-state', test: RAFT_STATE },

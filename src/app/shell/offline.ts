@@ -37,7 +37,6 @@ async function requestFiles(worker: ServiceWorker): Promise<void> {
   const request: StoreRequest = { store: [...selected] };
   requests.set(worker, request);
   for (;;) {
-    // A worker of 0.10.0 or earlier never answers.
     const report = await new Promise<StoreReport>((resolve) => {
       const { port1, port2 } = new MessageChannel();
       port1.onmessage = ({ data }: MessageEvent<StoreReport>) => resolve(data);

@@ -84,14 +84,6 @@ export interface NodeDisplay {
   readonly tally?: { readonly had: readonly NodeId[]; readonly needed: number };
 }
 
-/** The kinds of arrow. An interface, so that `old-name-types.d.ts` can add an earlier name. */
-export interface MessageShapes {
-  readonly request: true;
-  readonly success: true;
-  readonly refusal: true;
-  readonly heartbeat: true;
-}
-
 /** The appearance of a message: a token whose shape shows its kind, and its label. */
 export interface MessageDisplay {
   /** One or two words: `Append 6`, `✓ match 7`, `✕ no entry 6·t4`. */
@@ -104,7 +96,7 @@ export interface MessageDisplay {
   readonly face?: string;
   /** Every node sends one to every other, so its token is small, and shows only its `value` if it has one. */
   readonly isAllToAll?: boolean;
-  readonly shape: keyof MessageShapes;
+  readonly shape: 'request' | 'success' | 'refusal' | 'heartbeat';
   readonly tone: Tone;
   readonly epoch?: number;
   /** A copy that will tell its receiver nothing new. The network draws it faintly, and leaves no arrow behind. */

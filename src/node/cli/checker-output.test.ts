@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { printOutcome, progressLine, withAliases } from './checker-output.ts';
+import { outcomeAsJson, printOutcome, progressLine } from './checker-output.ts';
 import { act, startRun } from '../../simulator/drivers/run.ts';
 import { setupOf } from '../../simulator/drivers/setup.ts';
 import type { Search, SearchOutcome, SearchProgress } from '../../simulator/checker/search.ts';
@@ -21,17 +21,6 @@ it('reports states for an exhaustive search, and runs for a random one', () => {
   expect(line({ doing: 'exhaustive' })).toBe('  9 s  exhaustive here: 34,000 states, 6/s, depth 7, 8 MB');
   expect(line({ doing: 'random' })).toBe('  9 s  random here: 1 run, 1,200 steps, 6/s');
   expect(line({ doing: 'random', walks: 2, best: 0 })).toMatch(/2 runs.*; shortest so far 0$/);
-});
-
-it('repeats renamed fields under their earlier names', () => {
-  const result = { progress: 1, settings: { start: { userActions: 'a' }, bounds: { adminCommands: 2 } } };
-  const settings = { start: { userActions: 'a', deeds: 'a' }, bounds: { adminCommands: 2, errands: 2 } };
-  expect(JSON.parse(JSON.stringify(result, withAliases))).toEqual({
-    progress: 1,
-    standing: 1,
-    settings,
-    wish: settings,
-  });
 });
 
 function printed(search: Partial<Search>, found?: object): string {
@@ -81,16 +70,11 @@ it('prints a counterexample with its cluster, steps and link', () => {
   expect(text).not.toMatch(/found nothing|all rules on|punctual/);
 });
 
-it('writes the kinds of search in JSON as they were released', () => {
-  const result = {
-    found: { by: 'random' },
-    progress: { doing: 'exhaustive' },
-    settings: { search: 'random' },
-  };
-  expect(JSON.parse(JSON.stringify(result, withAliases))).toMatchObject({
+it('writes the kinds of search in JSON as the manual says, and each field once', () => {
+  const outcome = { found: { by: 'random' }, progress: { doing: 'exhaustive' } } as SearchOutcome;
+  expect(JSON.parse(outcomeAsJson(outcome, { search: 'random' } as Search))).toEqual({
     found: { by: 'dice' },
     progress: { doing: 'breadth' },
     settings: { search: 'dice' },
-    wish: { search: 'dice' },
   });
 });

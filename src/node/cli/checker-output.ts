@@ -1,6 +1,5 @@
 /** What the model checker prints on the command line. */
 import { writeRoute } from '../../playback/links/route.ts';
-import type { Bounds } from '../../simulator/checker/exhaustive/bounds.ts';
 import { scopeOf, withChoicesFixed } from '../../simulator/checker/report.ts';
 import type {
   Counterexample,
@@ -8,7 +7,6 @@ import type {
   Search,
   SearchOutcome,
   SearchProgress,
-  Start,
 } from '../../simulator/checker/search.ts';
 import { PROGRESS, type StallReport, type WrongStepReport } from '../../simulator/checker/search-types.ts';
 import {
@@ -24,7 +22,7 @@ import type { Guide, Protocol } from '../../engine/protocol.ts';
 import { plural } from '../../engine/words.ts';
 import { type Branch, eventAt } from '../../simulator/timeline/timeline.ts';
 import { printedStep } from '../../views/narration/printed-step.ts';
-import { printable } from './printable.ts';
+import { printable, printableJson } from './printable.ts';
 
 export const inDigits = (number: number): string => Math.round(number).toLocaleString('en-US');
 
@@ -48,23 +46,16 @@ export function progressLine({
   return `${seconds.toFixed(0).padStart(3)} s  ${how}${best === undefined ? (provisional ? '; looking for harm after a wrong step' : '') : `; shortest so far ${best}`}`;
 }
 
-/** The JSON keeps the released names of the kinds of search, because a value cannot have an alias. */
-const RELEASED_KINDS = new Map<unknown, string>([
+/** What the JSON calls the kinds of search. */
+const KINDS_IN_JSON = new Map<unknown, string>([
   ['random', 'dice'],
   ['exhaustive', 'breadth'],
 ]);
 
-/** JSON replacer that repeats renamed fields under their earlier names, which scripts may still read. */
-export function withAliases(key: string, value: unknown): unknown {
-  if (key === '') {
-    const { progress, settings } = value as Readonly<Record<string, unknown>>;
-    return { ...(value as object), standing: progress, wish: settings };
-  }
-  if (key === 'start') return { ...(value as Start), deeds: (value as Start).userActions };
-  if (key === 'bounds') return { ...(value as Bounds), errands: (value as Bounds).adminCommands };
-  if (key === 'search' || key === 'doing' || key === 'by') return RELEASED_KINDS.get(value) ?? value;
-  return value;
-}
+export const outcomeAsJson = ({ progress, ...rest }: SearchOutcome, settings: Search): string =>
+  printableJson({ ...rest, progress, settings }, (key, value) =>
+    ['search', 'doing', 'by'].includes(key) ? (KINDS_IN_JSON.get(value) ?? value) : value,
+  );
 
 const ENDINGS: Readonly<Record<SearchOutcome['ending'], string>> = {
   found: 'a violation was found',

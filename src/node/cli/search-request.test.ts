@@ -23,12 +23,7 @@ it('searches every cluster in both ways unless the flags say otherwise', () => {
     punctual: false,
     unreduced: false,
   });
-  expect(['random', 'exhaustive', 'dice', 'breadth'].map((search) => searchWith({ search }).search)).toEqual([
-    'random',
-    'exhaustive',
-    'random',
-    'exhaustive',
-  ]);
+  for (const search of ['random', 'exhaustive']) expect(searchWith({ search }).search).toBe(search);
   expect(searchWith({ nodes: '5', seed: '0', seek: 'a' })).toMatchObject({
     elsewhere: false,
     seed: 0,
@@ -41,8 +36,8 @@ it('searches every cluster in both ways unless the flags say otherwise', () => {
   expect(searchWith({ 'partial-partition': '' }).seek).toContain(PROGRESS);
 });
 
-it('caps the budgets but not the other bounds, and still reads --errands', () => {
-  expect(searchWith({ crashes: '99', depth: '99', losses: '0', errands: '2' }).bounds).toMatchObject({
+it('caps the budgets but not the other bounds', () => {
+  expect(searchWith({ crashes: '99', depth: '99', losses: '0', adminCommands: '2' }).bounds).toMatchObject({
     crashes: 15,
     depth: 99,
     losses: 0,

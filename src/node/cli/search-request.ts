@@ -13,14 +13,6 @@ import { load } from '../../engine/on-demand.ts';
 import type { Guide, Protocol } from '../../engine/protocol.ts';
 import { type Arguments, UsageError } from './command.ts';
 
-const SEARCH_KINDS = new Map<string, Search['search']>([
-  ['random', 'random'],
-  ['dice', 'random'],
-  ['exhaustive', 'exhaustive'],
-  ['breadth', 'exhaustive'],
-  ['both', 'both'],
-]);
-
 export function requireKnown(
   { title }: Protocol,
   noun: string,
@@ -35,10 +27,7 @@ export function requireKnown(
 }
 
 function boundsOf({ last }: Arguments): Bounds {
-  const bounds = {
-    ...DEFAULT_BOUNDS,
-    adminCommands: Number(last('errands') ?? DEFAULT_BOUNDS.adminCommands),
-  };
+  const bounds = { ...DEFAULT_BOUNDS };
   for (const name of Object.keys(bounds) as (keyof Bounds)[])
     bounds[name] = Number(last(name) ?? bounds[name]);
   for (const name of BUDGETS) bounds[name] = Math.min(bounds[name], MOST_COUNTED);
@@ -87,7 +76,9 @@ function faultsOf({ all }: Arguments): readonly FinerFault[] {
 
 export function searchOf(protocol: Protocol, off: readonly string[], args: Arguments): Search {
   const { has, all, last } = args;
-  const search = SEARCH_KINDS.get(last('search') ?? 'both');
+  const search = (['random', 'exhaustive', 'both'] as const).find(
+    (kind) => kind === (last('search') ?? 'both'),
+  );
   if (!search) throw new UsageError(`--search must be random, exhaustive or both, not "${last('search')}"`);
   const named = has('seek') ? all('seek') : protectedBy(protocol, off);
   if (has('at') && off.length === 0)

@@ -6,7 +6,7 @@
 const headOf = (html: string): string => html.split('</head>', 1)[0]!;
 
 /** The scripts and style sheets that the page starts with. Their names hold a hash of their content. */
-export const assetsOfPage = (html: string): readonly string[] =>
+const assetsOfPage = (html: string): readonly string[] =>
   headOf(html).match(/(?<=["'=]\.\/)assets\/[\w.~-]+\.(?:js|css)/g) ?? [];
 
 /** The names and values of the tags that give a site its project, its settings and its class server. */

@@ -1,6 +1,5 @@
 /** The protocol constructor, which supplies a default for every optional part of a definition. */
 import { declaredFacts } from '../../engine/declared-facts.ts';
-import { withCurrentNames } from '../../engine/old-names.ts';
 import { displayName, type NodeDisplay, type Field, type ViewModel } from '../../engine/view-model.ts';
 import type { Property } from '../../engine/property.ts';
 import type { ClaimSpec, Protocol } from '../../engine/protocol.ts';
@@ -12,7 +11,6 @@ import { field } from './field.ts';
 import { propertyOf } from './judging.ts';
 import { defaultKeyEvent } from './key-events.ts';
 import { claim, unless } from './phrases.ts';
-import { withFactsFromViewModel } from './view-model-adapter.ts';
 
 export type { ProtocolSpec };
 
@@ -170,13 +168,4 @@ export function buildProtocol(spec: ProtocolSpec): Protocol {
       }),
     ],
   };
-}
-
-/**
- * The constructor that the protocol template of 0.7 calls, which accepts the old names.
- * @public
- */
-export function protocolFrom(written: ProtocolSpec): Protocol {
-  const spec = withCurrentNames(written);
-  return withFactsFromViewModel(spec, buildProtocol(spec));
 }

@@ -1,65 +1,24 @@
 /**
- * Serves protocols that were written before facts existed, and say what their states mean only by how they draw them.
- * This is the one module that derives meaning from display text. Whatever a protocol declares takes precedence.
+ * The defaults that a user's protocol gets from how it is drawn. This is the one module that derives meaning from display text.
+ * Whatever a protocol declares takes precedence.
  */
 import { declares } from '../../engine/declarations.ts';
 import type { RunEvent } from '../../engine/event.ts';
 import { type KeyEventFinder, type StateFacts, type Commitment, entryAt } from '../../engine/facts.ts';
-import type { KeyEvent } from '../../engine/key-event.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import type { ViewModel } from '../../engine/view-model.ts';
 import type { ProtocolSpec } from './definition.ts';
 import { changedNode } from './judging.ts';
 import { decision, defaultKeyEvent } from './key-events.ts';
 
-/** A key event in words, as `viewModel.headline` gave it up to 0.9.0. */
-export interface Headline {
-  readonly sign: 'leads' | 'falls' | 'settled' | 'refused' | 'progress';
-  /** A few words: `S4 leads`. */
-  readonly says: string;
-  /** Further detail: `term 2, with 3 votes of 5`. */
-  readonly more?: string;
-  readonly epoch?: number;
-}
-
-export type HeadlineOf = (event: RunEvent, is: unknown, was: unknown) => Headline | undefined;
-
-const KINDS = {
-  leads: 'elected',
-  falls: 'deposed',
-  settled: 'decided',
-  refused: 'refused',
-  progress: 'prepared',
-} as const;
-
-/** The words stand in for the value and the reason, so that different headlines stay different events. */
-function keyEventFrom({ sign, says, more, epoch }: Headline, { after }: RunEvent): KeyEvent {
-  const [first = ''] = says.split(' ');
-  const subject = first.replace(/(:|’s)$/, '');
-  return {
-    kind: KINDS[sign],
-    ...(after.setup.cluster.index.has(subject) ? { subject, value: says } : { value: first }),
-    because: `${says} ${more ?? ''}`,
-    ...(epoch !== undefined && { epoch }),
-  };
-}
-
-function sentenceOf({ says, more }: Headline): string {
-  if (more === undefined) return `${says}.`;
-  if (says.endsWith(' leads') || /^(in|by|with|at|from|through|first at) /.test(more))
-    return `${says} ${more}.`;
-  if (more.startsWith('and ')) return `${says}, ${more}.`;
-  return more.split(' ').length > 3 ? `${says}: ${more}.` : `${says} (${more}).`;
-}
-
-/** A change in the main line of a node's card. */
-function cardChange(viewModel: ViewModel, event: RunEvent): Headline | undefined {
+/** A change in the main line of a node's card, such as `S1: role leader`. */
+function cardChange(viewModel: ViewModel, event: RunEvent): string | undefined {
   const { was, is } = changedNode(event) ?? {};
   if (!was || !is) return undefined;
   const [old, now] = [viewModel.nodeDisplay(was, event.before), viewModel.nodeDisplay(is, event.after)].map(
     ({ card = [] }) => (card.find(({ strong }) => strong) ?? card[0])?.text,
   );
-  return now !== undefined && now !== old ? { sign: 'settled', says: `${is.id}: ${now}` } : undefined;
+  return now !== undefined && now !== old ? `${is.id}: ${now}` : undefined;
 }
 
 function stateFactsOf({ viewModel: own = {} }: ProtocolSpec, { facts, kinds }: Protocol): StateFacts {
@@ -126,19 +85,17 @@ const commitmentFrom = (viewModel: ViewModel, facts: StateFacts): Commitment => 
 export function withFactsFromViewModel(spec: ProtocolSpec, protocol: Protocol): Protocol {
   const { viewModel, kinds } = protocol;
   const facts = stateFactsOf(spec, protocol);
-  const { headline } = (spec.viewModel ?? {}) as { readonly headline?: HeadlineOf };
   const isDeclared = (event: RunEvent): boolean => declares(kinds[changedNode(event)?.is.kind ?? ''] ?? {});
-  const headlineOf: HeadlineOf = (event, is, was) => {
-    if (spec.keyEvent) return undefined;
-    if (headline) return headline.call(viewModel, event, is, was);
-    return isDeclared(event) || decision(event, { facts, is, was })
+  const undeclaredChange = (event: RunEvent, is: unknown, was: unknown): string | undefined =>
+    spec.keyEvent || isDeclared(event) || decision(event, { facts, is, was })
       ? undefined
       : cardChange(viewModel, event);
-  };
   const find: KeyEventFinder = (event, context) => {
-    const told = headlineOf(event, context.is, context.was);
-    if (told) return keyEventFrom(told, event);
-    const found = headline ? undefined : (isDeclared(event) ? defaultKeyEvent : decision)(event, context);
+    const change = undeclaredChange(event, context.is, context.was);
+    // The words stand in for the value and the reason, so that different changes stay different events.
+    if (change)
+      return { kind: 'decided', subject: changedNode(event)!.is.id, value: change, because: change };
+    const found = (isDeclared(event) ? defaultKeyEvent : decision)(event, context);
     const { action } = event;
     return !found && action.kind === 'command' && viewModel.commandInWords?.(action.command)
       ? { kind: 'requested', subject: action.node, value: action.command }
@@ -168,8 +125,8 @@ export function withFactsFromViewModel(spec: ProtocolSpec, protocol: Protocol): 
         },
       }),
       keyEventText(key, event, is, was) {
-        const told = headlineOf(event, is, was);
-        return told ? sentenceOf(told) : viewModel.keyEventText?.(key, event, is, was);
+        const change = undeclaredChange(event, is, was);
+        return change ? `${change}.` : viewModel.keyEventText?.(key, event, is, was);
       },
     },
   };

@@ -59,11 +59,10 @@ beforeEach(() => {
   });
 });
 
-async function install(version: string, isUpgrade = false, files = filesOf(version)): Promise<SiteCache> {
+async function install(version: string, files = filesOf(version)): Promise<SiteCache> {
   const site = new SiteCache(SCOPE, files);
   downloads = [];
-  await site.select([], isUpgrade);
-  await site.repair();
+  await site.select([]);
   await site.download();
   await site.prune({ waitUntil: () => undefined });
   return site;
@@ -80,27 +79,26 @@ it('stores only the course at first, and finds its page under every address', as
   const site = await install('1');
   expect(await site.missingParts()).toEqual(['editor', 'build', 'export']);
   server = unreachable;
-  for (const path of ['', '?embed#/lab', 'index.html?updated=1', 'index'])
+  for (const path of ['', '?embed#/lab', 'index.html?from=elsewhere', 'index'])
     expect(await open(site, path)).toBe('index.html');
   expect(site.fileAt(`${SCOPE}glossary/`)).toBeUndefined();
 });
 
 it('keeps the selected parts in an upgrade, downloads only what changed, and deletes the rest', async () => {
   await (await install('1')).select(['editor']);
-  const site = await install('2', true);
+  const site = await install('2');
   expect(downloads).toEqual(['index.html', 'assets/lab-2.js', 'assets/text-editor-2.js']);
   expect(await site.missingParts()).toEqual(['build', 'export']);
   expect([...stored.keys()].filter((key) => /[-=]1/.test(key))).toEqual([]);
 });
 
-it('keeps everything for a copy that has no record of its parts, also when a later version adds one', async () => {
-  stored.set(`${SCOPE}index.html?__WB_REVISION__=0`, new Response());
-  expect(await (await install('1', true)).missingParts()).toEqual([]);
+it('keeps everything on request, also when a later version adds a part', async () => {
+  await (await install('1')).select(['everything']);
   const added: SiteFile = { url: 'assets/lectures.js', revision: null, parts: ['teaching'] };
-  expect(await (await install('2', true, [...filesOf('2'), added])).missingParts()).toEqual([]);
+  expect(await (await install('2', [...filesOf('2'), added])).missingParts()).toEqual([]);
 });
 
-it('resumes an interrupted first visit without taking it for such a copy', async () => {
+it('resumes an interrupted first visit', async () => {
   server = (path) => (path.includes('lab') ? unreachable() : new Response(path));
   await expect(install('1')).rejects.toThrow('lab-1.js could not be downloaded');
   server = (path) => new Response(path);
@@ -112,10 +110,10 @@ it('stores the course again after the browser has emptied the cache', async () =
   const site = await install('1');
   lost = new Set(stored.keys());
   stored.clear();
-  await site.select(['editor'], true);
+  await site.select(['editor']);
   await site.download();
   expect(await site.missingParts()).toEqual(['build', 'export']);
-  expect(await (await install('2', true)).missingParts()).toEqual(['build', 'export']);
+  expect(await (await install('2')).missingParts()).toEqual(['build', 'export']);
 });
 
 it('includes a part that is selected during a download', async () => {
@@ -165,7 +163,7 @@ it.each([
   expect(await open(site, '')).toBe('index.html');
 
   server = (path) => new Response(path);
-  const next = await install('2', true);
+  const next = await install('2');
   server = () => new Response('newest');
   expect(await open(next, '')).toBe('index.html');
 });
@@ -177,14 +175,13 @@ it('keeps the cache and the keys of earlier releases', async () => {
   expect([...stored.keys()]).toContain(`${SCOPE}index.html?__WB_REVISION__=1`);
 });
 
-it('stores no file with another hash, and replaces one that an earlier version stored', async () => {
+it('stores no file with another hash', async () => {
   // The start of the SHA-256 of "abc", from FIPS 180.
   const files = [{ url: 'assets/font.woff2', revision: null, hash: 'ba7816bf8f01cfea' }];
-  await expect(install('1', false, files)).rejects.toThrow('could not be downloaded');
+  await expect(install('1', files)).rejects.toThrow('could not be downloaded');
   expect(stored.has(`${SCOPE}assets/font.woff2`)).toBe(false);
-  await install('1');
   server = () => new Response('abc');
-  const site = await install('2', true, files);
+  const site = await install('2', files);
   server = unreachable;
   expect(await open(site, 'assets/font.woff2')).toBe('abc');
 });
@@ -199,19 +196,5 @@ it.each([200, 401, 403])(
     expect([await open(site, ''), await open(site, '')]).toEqual(['login', 'index.html']);
     server = () => new Response('welcome');
     expect([await open(site, '?ticket=1'), await open(site, '?ticket=1')]).toEqual(['welcome', 'index.html']);
-  },
-);
-
-it.each([
-  ['<script src="./assets/lab-1.js">', false],
-  ['<script src="./assets/lab-0.js">', true],
-  ['<h1>Log in</h1>', true],
-])(
-  'judges whether the stored page %s is broken, whatever an interrupted upgrade left',
-  async (page, isBroken) => {
-    server = () => new Response(page);
-    await install('1');
-    stored.set(`${SCOPE}index.html?__WB_REVISION__=2`, new Response('<script src="./assets/lab-2.js">'));
-    expect(await new SiteCache(SCOPE, filesOf('3')).hasBrokenPage()).toBe(isBroken);
   },
 );

@@ -3,7 +3,7 @@
  * cache, so an upgrade downloads only the files that changed.
  */
 import { PrecacheController, PrecacheRoute } from 'workbox-precaching';
-import { assetsOfPage, isParleyPage } from '../../../playback/links/page-marks.ts';
+import { isParleyPage } from '../../../playback/links/page-marks.ts';
 import { type OfflinePart, PARTS, type OfflineSelection, type SiteFile } from './parts.ts';
 import { serverPage } from './server-page.ts';
 import { isIntact, isPlausible } from './verify.ts';
@@ -11,11 +11,10 @@ import { isIntact, isPlausible } from './verify.ts';
 /** Over HTTP/1.1 a browser opens six connections to a host. This leaves two for the page. */
 const PARALLEL_DOWNLOADS = 4;
 
-export const PAGE = 'index.html';
+const PAGE = 'index.html';
 
 /**
  * - `outdated`: a file failed to load, so the next visit asks the server, which may have a newer version or want a login.
- *   The worker of 1.0.0 obeys this note too.
  * - `login`: that visit led to a login, which may return with a ticket in the query.
  */
 type CacheNote = OfflineSelection | 'outdated' | 'login';
@@ -79,40 +78,13 @@ export class SiteCache {
     }
   }
 
-  /** Whether the version in use has stored a page that cannot start, as those up to 1.0.0 could. */
-  async hasBrokenPage(): Promise<boolean> {
-    const keys = await this.#keys();
-    // Keys are in the order of storing, so any later page belongs to a version that has not taken over.
-    const key = [...keys].find((one) => one.startsWith(this.#scope + PAGE));
-    const page = key === undefined ? undefined : await this.#match(key);
-    if (!page) return false;
-    const stored = new Set([...keys].map((one) => one.slice(this.#scope.length).split('?')[0]));
-    const assets = assetsOfPage(await page.text());
-    return assets.length === 0 || assets.some((asset) => !stored.has(asset));
-  }
-
-  /** Verifies what earlier versions stored. A file that they may still need stays until a good one replaces it. */
-  async repair(): Promise<void> {
-    for (const key of await this.#keys()) {
-      const file = this.#files.get(key);
-      const stored =
-        (file !== undefined || key.startsWith(`${this.#scope}parley.html`)) && (await this.#match(key));
-      if (!stored) continue;
-      if (file && !(await isIntact(file, stored).catch(() => false))) await this.#store(file);
-      else if (!file && !isParleyPage(await stored.text().catch(() => '')))
-        await (await this.#open()).delete(key);
-    }
-  }
-
   /**
    * Records that this version and all later ones keep these parts. The course is always among them, so that it is stored
-   * again after the browser has emptied the cache. Versions up to 0.10.0 kept no record, because they stored everything.
+   * again after the browser has emptied the cache.
    */
-  async select(selections: readonly OfflineSelection[], isUpgrade = false): Promise<void> {
+  async select(selections: readonly OfflineSelection[]): Promise<void> {
     const keys = await this.#keys();
-    const hadPage = [...keys].some((key) => key.startsWith(this.#scope + PAGE));
-    const hadEverything = isUpgrade && hadPage && !keys.has(this.#note('course'));
-    for (const selection of [...(hadEverything ? (['everything'] as const) : selections), 'course' as const])
+    for (const selection of [...selections, 'course' as const])
       if (!keys.has(this.#note(selection))) await this.#add(this.#note(selection), new Response());
     this.#hasNewSelection = true;
   }
@@ -183,9 +155,7 @@ export class SiteCache {
    * for each failure, so that a reader who cannot log in keeps the stored course.
    */
   async #pageAfterFailure(page: SiteFile, request: Request): Promise<Response | undefined> {
-    const mayHaveTicket = [...new URL(request.url).searchParams.keys()].some(
-      (name) => !/^(embed|updated)$/.test(name),
-    );
+    const mayHaveTicket = [...new URL(request.url).searchParams.keys()].some((name) => name !== 'embed');
     const hasFailed = (await this.#match(this.#note('outdated'))) !== undefined;
     if (!hasFailed && !(mayHaveTicket && (await this.#match(this.#note('login'))))) return undefined;
     const response = await serverPage(request);

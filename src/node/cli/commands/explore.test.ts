@@ -34,21 +34,19 @@ it('reads a list of options that has spaces', async () => {
   expect(out).toContain('preVote:true,checkQuorum:true');
 });
 
-it('repeats its settings in JSON, also under their earlier names', async () => {
+it('repeats its settings in JSON', async () => {
   const { out, errors } = await explore(
-    '--json --nodes 2 --depth 1 --errands 2 --seed 9 --options preVote:true',
+    '--json --nodes 2 --depth 1 --adminCommands 2 --seed 9 --options preVote:true',
   );
-  const result = JSON.parse(out) as { settings: { start: { options: string } }; progress: object };
+  const result = JSON.parse(out) as { settings: { start: { options: string } } };
   expect(result).toMatchObject({
     ending: 'exhausted',
     settings: {
       seed: 9,
       elsewhere: false,
       search: 'breadth',
-      bounds: { depth: 1, adminCommands: 2, errands: 2 },
+      bounds: { depth: 1, adminCommands: 2 },
     },
-    wish: result.settings,
-    standing: result.progress,
   });
   expect(result.settings.start.options).toMatch(/server:2.*preVote:true/);
   expect(errors).toBe('');

@@ -10,10 +10,9 @@ import { didYouMean } from '../../../engine/spelling.ts';
 import { messageOf } from '../../../engine/words.ts';
 import { indexOf } from '../../../engine/world.ts';
 import { allProtocols, protocolCalled, protocols } from '../../../protocols/index.ts';
-import { inDigits, printLemmas, printOutcome, progressLine, withAliases } from '../checker-output.ts';
+import { inDigits, outcomeAsJson, printLemmas, printOutcome, progressLine } from '../checker-output.ts';
 import { type Arguments, type Command, EXIT, InputError, onlyPositional, UsageError } from '../command.ts';
 import type { LoadedExercise } from '../exercise/load-exercise.ts';
-import { printableJson } from '../printable.ts';
 import { describeError } from '../project/bundle.ts';
 import { loadProtocols, type UserProtocol } from '../project/load-protocols.ts';
 import { protocolFilesAround } from '../project/sources.ts';
@@ -41,7 +40,7 @@ If the protocol has lemmas, it also names the first wrong step, even if no harm 
   --partial-partition   the same, while a partial partition lasts
   --punctual        timers expire exactly on time, as leases assume; random search only
   --faults LIST     the same, with these faults too: ${FINER_FAULTS.join(',')}
-  --search KIND     random (or dice), exhaustive (or breadth), or both (default)
+  --search KIND     random, exhaustive or both (default)
   --seed N          the random seed; default 1
   --seconds S       time limit; default 20
   --states N        limit on distinct states; default 5000000
@@ -104,8 +103,7 @@ async function exploreOne(protocol: Protocol, args: Arguments): Promise<number> 
   }
   const { usable, skipped } = await guidesFor(protocol, off, args);
   const outcome = runSearch(protocol, search, usable, !args.has('json'));
-  const { progress, ...rest } = outcome;
-  if (args.has('json')) console.log(printableJson({ ...rest, progress, settings: search }, withAliases));
+  if (args.has('json')) console.log(outcomeAsJson(outcome, search));
   else printOutcome(await withFields(protocol), search, outcome, openIn(protocol), skipped);
   if (outcome.found) return EXIT.violation;
   return outcome.suspect && args.has('strict') ? EXIT.wrongStep : EXIT.ok;
@@ -162,15 +160,7 @@ export const explore: Command = {
   usage: USAGE,
   options: {
     ...typed('string', ['scenario', 'options', 'off', 'at', 'seek', 'search', 'faults']),
-    ...typed('number', [
-      'nodes',
-      'clients',
-      'seed',
-      'seconds',
-      'states',
-      'errands',
-      ...Object.keys(DEFAULT_BOUNDS),
-    ]),
+    ...typed('number', ['nodes', 'clients', 'seed', 'seconds', 'states', ...Object.keys(DEFAULT_BOUNDS)]),
     ...typed('boolean', [
       'json',
       'strict',

@@ -1,7 +1,7 @@
 /** Runs a user's protocol through its scenarios and random runs, and reports what looks wrong. */
 import type { Declarations } from '../../../engine/declarations.ts';
 import { UNHANDLED } from '../../../api/handlers/kind.ts';
-import { DefinitionError } from '../../../api/validate.ts';
+import { DefinitionError, unknownKey } from '../../../api/validate.ts';
 import { mixedOptions } from '../../../simulator/checker/models.ts';
 import { faultRatesOf, randomWalkFrom } from '../../../simulator/drivers/random-walk.ts';
 import { latest, startRun } from '../../../simulator/drivers/run.ts';
@@ -37,14 +37,41 @@ function render(protocol: Protocol, event: RunEvent): void {
   narrate(protocol, event);
   traceOf(protocol, event, world.off);
   protocol.waiting?.(world);
-  for (const message of world.inFlight) protocol.viewModel.messageDisplay(message, world);
+  for (const message of world.inFlight) {
+    protocol.viewModel.messageDisplay(message, world);
+    protocol.viewModel.instanceOf?.(message);
+  }
   for (const node of world.nodes) {
     protocol.viewModel.nodeDisplay(node, world);
     protocol.viewModel.fields(node, world);
+    protocol.viewModel.log(node);
     protocol.commands?.(world, node.id);
     protocol.quorum?.(world, node);
   }
 }
+
+/** Calls what the panels call. They are costly, so it is done once for each run. */
+function renderPanels({ viewModel }: Protocol, { world, history }: Moment): void {
+  for (const name of ['quorumProgress', 'electable', 'received', 'operations', 'valency'] as const)
+    viewModel[name]?.(world, history);
+  const decided = viewModel.decided?.(world, history);
+  if (decided && decided.through > 0) decided.at(decided.through);
+}
+
+/** Reading a key that a state lacks would give undefined, with which a property could hold for the wrong reason. */
+const strictWorld = (world: World): World =>
+  new Proxy(world, {
+    get(target, key): unknown {
+      if (key in target || typeof key === 'symbol' || key === 'toJSON') return Reflect.get(target, key);
+      throw new Error(`world.${key} ${unknownKey(key, Object.keys(target))}`);
+    },
+  });
+
+const strictEvent = <E extends Pick<RunEvent, 'before' | 'after'>>(event: E): E => ({
+  ...event,
+  before: strictWorld(event.before),
+  after: strictWorld(event.after),
+});
 
 function checkedRequests(protocol: Protocol, world: World): readonly Action[] {
   const actions = protocol.requests(world);
@@ -72,12 +99,17 @@ function exercise(original: Protocol, bundle: Bundle) {
     history: {
       ...original.history,
       next(was, event) {
-        if (isThorough) render(original, event);
-        return original.history.next(was, event);
+        if (!isThorough) return original.history.next(was, event);
+        const strict = strictEvent(event);
+        render(original, strict);
+        const is = original.history.next(was, strict);
+        for (const property of Object.values(original.properties)) property.judge(strict, is, was);
+        return is;
       },
     },
   };
-  const visit = ({ world, history, broken }: Moment): void => {
+  const visit = ({ world: plain, history, broken }: Moment): void => {
+    const world = isThorough ? strictWorld(plain) : plain;
     if (checkedRequests(original, world).length > 0) seen.workload = true;
     for (const key of shownIn(original, world)) seen.shown.add(key);
     for (const [id, { test }] of Object.entries(original.sometimes))
@@ -110,6 +142,7 @@ function exercise(original: Protocol, bundle: Bundle) {
       faultRates: faultRatesOf(seed),
       visit,
     });
+    if (isThorough) renderPanels(original, { ...last, world: strictWorld(last.world) });
     return contentHash(last.world.nodes.map(({ state }) => state));
   };
   attempt([], () => {

@@ -61,7 +61,7 @@ it.each<[string, string, string, string?]>([
   ['rule C.5 must return an array', '(c) => forward(c)', '(c) => { forward(c); }'],
   ['rule C.5 returned a nested array', '(c) => forward(c)', '(c) => [forward(c)]'],
   ['rule C.5 sends to S9', '(c) => forward(c)', "() => [send('S9', { type: 'Ack' })]"],
-  ['rule C.5 asks for the kind "srever"', '(c) => forward(c)', "(c) => c.kin('srever').flatMap(() => [])"],
+  ['rule C.5 asks for the kind "srever"', '(c) => forward(c)', "(c) => c.idsOf('srever').flatMap(() => [])"],
   ['rule C.5 uses the timer "again"', '(c) => forward(c)', "() => [start('again')]"],
   ['rule C.5 changed a state or message in place', '(c) => forward(c)', '(c) => (c.self.acked++, [])'],
   ['two runs with the same seed differ', 'c.command)', 'String(Math.random()))', 'export default'],
