@@ -26,7 +26,7 @@ const EXCEPTIONS = [
   // What earlier releases stored.
   'compat/state-fields.ts',
   // The defaults of users' protocols that declare nothing.
-  'kit/view-model-adapter.ts',
+  'api/facts-from-view-model.ts',
   // Short labels for the protocols that its chart compares.
   'cost/CostPage.tsx',
   // A link to the exercise of the same name.

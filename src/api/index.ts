@@ -4,7 +4,7 @@ import { type NodeId, nodeOf as findNode, type World } from '../engine/world.ts'
 import { defineProtocol as withDefaults } from '../protocols/kit/protocol.ts';
 import { checkedKeyEvent, withCheckedDeclarations, checkedQuorum } from './checked-declarations.ts';
 import { checkedViewModel } from './checked-view-model.ts';
-import { withFactsFromViewModel } from '../protocols/kit/view-model-adapter.ts';
+import { withFactsFromViewModel } from './facts-from-view-model.ts';
 import { validateDefinition } from './validate.ts';
 import { formatObject } from './format.ts';
 import { checkedInvariant } from './checked-invariant.ts';

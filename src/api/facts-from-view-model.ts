@@ -2,14 +2,14 @@
  * The defaults that a user's protocol gets from how it is drawn. This is the one module that derives meaning from display text.
  * Whatever a protocol declares takes precedence.
  */
-import { declares } from '../../engine/declarations.ts';
-import type { RunEvent } from '../../engine/event.ts';
-import { type KeyEventFinder, type StateFacts, type Commitment, entryAt } from '../../engine/facts.ts';
-import type { Protocol } from '../../engine/protocol.ts';
-import type { ViewModel } from '../../engine/view-model.ts';
-import type { ProtocolSpec } from './definition.ts';
-import { changedNode } from './judging.ts';
-import { decision, defaultKeyEvent } from './key-events.ts';
+import { declares } from '../engine/declarations.ts';
+import type { RunEvent } from '../engine/event.ts';
+import { type KeyEventFinder, type StateFacts, type Commitment, entryAt } from '../engine/facts.ts';
+import type { Protocol } from '../engine/protocol.ts';
+import type { ViewModel } from '../engine/view-model.ts';
+import type { ProtocolSpec } from '../protocols/kit/definition.ts';
+import { changedNode } from '../protocols/kit/judging.ts';
+import { decision, defaultKeyEvent } from '../protocols/kit/key-events.ts';
 
 /** A change in the main line of a node's card, such as `S1: role leader`. */
 function cardChange(viewModel: ViewModel, event: RunEvent): string | undefined {
