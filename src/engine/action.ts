@@ -57,6 +57,68 @@ export type Action =
   /** Advances the clock to `until`. */
   | { readonly kind: 'wait'; readonly until: number };
 
+export type ActionOf<Kind extends Action['kind']> = Extract<Action, { readonly kind: Kind }>;
+
+export interface ActionTraits {
+  /**
+   * A `step` is a part of the protocol's own work. A `setting` changes the conditions for the whole cluster, and a `control`
+   * arranges the simulation.
+   */
+  readonly role: 'step' | 'fault' | 'lie' | 'repair' | 'setting' | 'control';
+  /** It often comes with others of its kind, so a run does not start to play after it. */
+  readonly prepares?: true;
+  /** It is no key event by itself. */
+  readonly isMinor?: true;
+  /** It has no immediate visible effect. */
+  readonly isUnseen?: true;
+  /** It only stops something, so that nothing happens by it. */
+  readonly onlyStops?: true;
+  /** It moves the deadlines of timers without restarting them. */
+  readonly shiftsTimers?: true;
+  /** It changes how long things take. */
+  readonly changesTiming?: true;
+}
+
+const TRAITS = {
+  deliver: { role: 'step', isMinor: true },
+  lose: { role: 'step', isMinor: true },
+  drop: { role: 'fault', prepares: true },
+  duplicate: { role: 'fault', prepares: true, isMinor: true },
+  delay: { role: 'fault', prepares: true, isMinor: true, isUnseen: true },
+  fire: { role: 'step' },
+  command: { role: 'step' },
+  crash: { role: 'fault', onlyStops: true },
+  restart: { role: 'repair' },
+  pause: { role: 'fault', onlyStops: true, shiftsTimers: true },
+  resume: { role: 'repair', shiftsTimers: true },
+  clock: { role: 'fault', shiftsTimers: true, changesTiming: true },
+  disk: { role: 'fault', prepares: true },
+  slow: { role: 'fault', changesTiming: true },
+  cut: { role: 'fault', onlyStops: true },
+  heal: { role: 'repair' },
+  switch: { role: 'setting', isUnseen: true },
+  hold: { role: 'setting', isMinor: true, isUnseen: true, onlyStops: true, shiftsTimers: true },
+  network: { role: 'setting', isMinor: true, isUnseen: true, changesTiming: true },
+  turn: { role: 'lie', prepares: true },
+  tamper: { role: 'lie', prepares: true },
+  forge: { role: 'lie', prepares: true },
+  again: { role: 'control', prepares: true },
+  given: { role: 'control', prepares: true },
+  wait: { role: 'control', isMinor: true, isUnseen: true },
+} as const satisfies Record<Action['kind'], ActionTraits>;
+
+/** The kinds with this role, for a table that has a row for each of them. */
+export type KindWithRole<Role extends ActionTraits['role']> = {
+  [Kind in Action['kind']]: (typeof TRAITS)[Kind]['role'] extends Role ? Kind : never;
+}[Action['kind']];
+
+export const traitsOf = ({ kind }: Pick<Action, 'kind'>): ActionTraits => TRAITS[kind];
+
+export const hasRole = <Role extends ActionTraits['role']>(
+  action: Action,
+  ...roles: readonly Role[]
+): action is ActionOf<KindWithRole<Role>> => (roles as readonly string[]).includes(TRAITS[action.kind].role);
+
 /** A one-way link. */
 export type Link = readonly [from: NodeId, to: NodeId];
 

@@ -1,5 +1,5 @@
 /** Lists the actions and faults that are possible in a state, for drivers to choose from. */
-import type { Action } from './action.ts';
+import { type Action, hasRole } from './action.ts';
 import type { Forgery } from './adversary.ts';
 import { fingerprintOf } from './fingerprint.ts';
 import { isActive, isPaused, isWaiting } from './node-faults.ts';
@@ -115,21 +115,9 @@ export function firstDue(nodes: World['nodes']): number {
   return first;
 }
 
-/** The action kinds that count as faults. */
-const FAULTS: readonly Action['kind'][] = [
-  'crash',
-  'restart',
-  'pause',
-  'clock',
-  'disk',
-  'slow',
-  'drop',
-  'duplicate',
-  'delay',
-  'turn',
-  'tamper',
-  'forge',
-];
+/** Whether a protocol that lists its faults has to list this one. A cut is always possible, but a restart is not. */
+const needsListing = (action: Action): boolean =>
+  action.kind === 'restart' || (action.kind !== 'cut' && hasRole(action, 'fault', 'lie'));
 
 /**
  * Whether the protocol's system model allows an action. In synchronous rounds, timers fire in order and only
@@ -142,7 +130,7 @@ export function mayHappen({ inRounds, faults: own }: Chances, world: World, acti
     const timer = world.nodes.find(({ id }) => id === action.node)?.timers[action.timer];
     return timer?.dueAt === firstDue(world.nodes);
   }
-  if (!own || !FAULTS.includes(action.kind)) return true;
+  if (!own || !needsListing(action)) return true;
   const print = fingerprintOf(action);
   return own(world).some((fault) => fingerprintOf(fault) === print);
 }

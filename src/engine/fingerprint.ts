@@ -128,12 +128,13 @@ const nodePrints = new WeakMap<Node, number>();
 const messagePrints = new WeakMap<object, number>();
 
 /** A clock that is only offset does not count, like any other time. */
-function withFaults(print: number, { pausedAt, clock, synced, off }: NodeFaults): number {
+function withFaults(print: number, { pausedAt, clock, synced, off, ...others }: NodeFaults): number {
   const parts = [
     pausedAt !== undefined || undefined,
     clock?.rate === 1 ? undefined : clock?.rate,
     synced,
     off,
+    ...Object.values<unknown>(others),
   ];
   return parts.every((part) => part === undefined) ? print : fold(print, fingerprintOf(parts));
 }

@@ -20,3 +20,5 @@ export const withVerb = (ids: readonly string[], one: string, many: string): str
   `${listInWords(ids)} ${ids.length === 1 ? one : many}`;
 
 export const pluralOf = (noun: string): string => (noun.endsWith('s') ? `${noun}es` : `${noun}s`);
+
+export const withArticle = (words: string): string => `${/^[aeiou]/i.test(words) ? 'an' : 'a'} ${words}`;

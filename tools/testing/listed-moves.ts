@@ -1,14 +1,14 @@
 /** Tells whether a reader who uses only the list of moves can make a move. */
 import { choicesOf } from '../../src/app/parts/workbench/choices.ts';
-import type { Move } from '../../src/course/lesson/task/moves.ts';
+import { LINK_MOVES, MENU_MOVES, type Move } from '../../src/course/lesson/task/moves.ts';
 import { findInFlight } from '../../src/engine/world.ts';
 import type { Player } from '../../src/playback/player/player.ts';
 
 /** Lies and the finer faults are in the node's menu, and cuts in the dialog, which the list opens. */
 export function isListed(player: Player, move: Move): boolean {
-  if (['settle', 'cut', 'heal', 'slow'].includes(move.kind)) return true;
+  if (['settle', 'cut', ...LINK_MOVES.map(({ kind }) => kind)].includes(move.kind)) return true;
   const nodes = choicesOf(player);
-  if (['turn', 'forge', 'clock', 'disk', 'switch'].includes(move.kind))
+  if (MENU_MOVES.some(({ kind }) => kind === move.kind))
     return nodes.some(({ node, hasMore }) => hasMore && 'node' in move && move.node === node);
   const offered = nodes.flatMap(({ arrivals, choices }) => [
     ...arrivals.flatMap((one) => one.choices),

@@ -1,11 +1,14 @@
 /** Collects every action that the page offers at the end of a run, from the lists that its menus render. */
-import { finerFaultsIn } from '../../src/app/experiment/lab/finer-faults.ts';
+import {
+  finerFaultsIn,
+  linkActionsOf,
+  type MenuItem,
+  messageActionsOf,
+  nodeSettingsOf,
+} from '../../src/app/parts/workbench/action-menus.ts';
 import { replacementsFor } from '../../src/app/parts/workbench/byzantine-messages.ts';
 import { offersStrategies } from '../../src/app/parts/workbench/fault-choices.ts';
-import type { MenuItem } from '../../src/app/parts/workbench/menu-item.ts';
-import { linkActionsOf, messageActionsOf } from '../../src/app/parts/workbench/network-actions.ts';
 import { nodeActionsOf } from '../../src/app/parts/workbench/node-actions.ts';
-import { nodeSettingsOf } from '../../src/app/parts/workbench/node-fault-actions.ts';
 import { partitionAction } from '../../src/app/parts/workbench/partition.ts';
 import type { Action } from '../../src/engine/action.ts';
 import { forgeries } from '../../src/engine/enabled.ts';

@@ -9,7 +9,6 @@ import { parseLesson } from './parser/parse.ts';
 import { checkLesson } from './read.ts';
 import { checkClaims } from './checks/check-claims.ts';
 import { checkTask } from './checks/check-task.ts';
-import { verbHelp } from './language/action-help.ts';
 import { genericVerbs } from './language/actions.ts';
 
 const read = (name: string): string =>
@@ -73,8 +72,7 @@ describe('the lesson guide', () => {
   it('lists every generic action with its help text', () => {
     const part = under('## Actions');
     expect(firstCells(part)).toEqual(genericVerbs.map(({ pattern }) => pattern));
-    expect(Object.keys(verbHelp)).toEqual(genericVerbs.map(({ pattern }) => pattern));
-    for (const says of Object.values(verbHelp)) expect(part).toContain(pipes(says));
+    for (const { says } of genericVerbs) expect(part).toContain(pipes(says));
   });
 
   it('lists the front matter keys and the panels', () => {

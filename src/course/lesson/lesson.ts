@@ -1,5 +1,6 @@
 /** The parsed form of a lesson, as plain JSON. */
 import type { WeakeningLabel } from '../../engine/protocol.ts';
+import type { MoveKind } from './language/actions.ts';
 import type { Inline, Prose } from './rich-text.ts';
 import type { panels, Picture } from './picture.ts';
 
@@ -297,31 +298,6 @@ export const isCorrectAnswer = ({ options }: Prediction, picked: readonly number
 /** Whether several options can be selected. */
 export const takesMany = ({ pick, options }: Prediction): boolean =>
   pick === 'many' || options.filter(({ right }) => right).length > 1;
-
-/**
- * The moves that a task can allow. `settle` delivers all messages, `ask` is a client request, and `tell` is
- * any command.
- */
-export const moveKinds = [
-  'deliver',
-  'drop',
-  'duplicate',
-  'crash',
-  'restart',
-  'timeout',
-  'ask',
-  'tell',
-  'cut',
-  'turn',
-  'forge',
-  'settle',
-  'pause',
-  'clock',
-  'disk',
-  'slow',
-  'switch',
-] as const;
-export type MoveKind = (typeof moveKinds)[number];
 
 /** A claim of a task, with the feedback that students get when it stands in their way. */
 export interface TaskClaim extends ScriptLine {

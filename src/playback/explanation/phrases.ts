@@ -1,11 +1,9 @@
 /** Phrases that several claims share. */
-import type { Action } from '../../engine/action.ts';
 import type { Value } from '../../engine/declarations.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import { displayName } from '../../engine/view-model.ts';
 import { labelsFor } from '../../engine/weakenings.ts';
 import type { World } from '../../engine/world.ts';
-import type { Moment } from '../../simulator/timeline/timeline.ts';
 
 export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
@@ -18,30 +16,6 @@ export const valueInWords = (value: Value): string =>
 /** Leaves out the parts that do not apply. */
 export const present = <T>(...all: readonly (T | false | undefined)[]): readonly T[] =>
   all.filter((one): one is T => !!one);
-
-const ACTION_NOUNS: Partial<Record<Action['kind'], string>> = {
-  cut: 'cut',
-  drop: 'loss',
-  delay: 'delay',
-  slow: 'slow link',
-  duplicate: 'duplicate',
-
-  fire: 'early timeout',
-  command: 'command',
-};
-
-/** `S1’s crash`, `resuming S2`, `your changes`. */
-export function actionsInWords(actions: readonly Moment[]): string {
-  const { action, world } = actions[0]!;
-  if (actions.length > 1) return 'your changes';
-  if (action!.kind === 'crash' || action!.kind === 'pause' || action!.kind === 'restart')
-    return `${action.node}’s ${action.kind}`;
-  if (action!.kind === 'resume') return `resuming ${action.node}`;
-  if (action!.kind === 'slow' && action.by === 0) return 'your change';
-  if (action!.kind === 'heal' && !world.cuts.some(Boolean) && !world.network.slow)
-    return 'healing the network';
-  return action!.kind in ACTION_NOUNS ? `the ${ACTION_NOUNS[action!.kind]}` : 'your change';
-}
 
 /** What textbooks call the replies of these types. */
 const REPLIES: Readonly<Record<string, string>> = {

@@ -1,6 +1,6 @@
 /** What an invited move acts on, and whether the reader has made it. */
-import type { Invitation, ScriptedMove } from '../../course/lesson/playback/invitation.ts';
-import type { Action, Link } from '../../engine/action.ts';
+import type { Invitation } from '../../course/lesson/playback/invitation.ts';
+import { type Action, hasRole, type Link } from '../../engine/action.ts';
 import { sameContent } from '../../engine/fingerprint.ts';
 import { groupsOf } from '../../engine/groups.ts';
 import type { NodeId } from '../../engine/world.ts';
@@ -10,8 +10,7 @@ export const joins = (links: readonly Link[], a: NodeId, b: NodeId): boolean =>
   a !== b && links.some((link) => link.includes(a) && link.includes(b));
 
 /** A traitor has many lies, so pressing it opens its menu instead of making the move. */
-export const isLie = ({ kind }: ScriptedMove): boolean =>
-  kind === 'turn' || kind === 'tamper' || kind === 'forge';
+export const isLie = (move: Action): boolean => hasRole(move, 'lie');
 
 export function targetOf({ moves }: Invitation): MoveTarget {
   const links = moves.flatMap((move) => (move.kind === 'cut' ? move.links : []));

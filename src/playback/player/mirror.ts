@@ -1,7 +1,7 @@
 /** Translates an action from one run of a side-by-side pair to the other. */
-import type { Action, Link } from '../../engine/action.ts';
+import type { Action } from '../../engine/action.ts';
 import { isPaused } from '../../engine/node-faults.ts';
-import { findInFlight, type World } from '../../engine/world.ts';
+import { findInFlight, nodeOf, type World } from '../../engine/world.ts';
 
 /**
  * The equivalent in `there` of an action in `here`, if any. Nodes are matched by id. Rule switches are never
@@ -9,59 +9,34 @@ import { findInFlight, type World } from '../../engine/world.ts';
  */
 export function mirrored(action: Action, here: World, there: World): Action | undefined {
   const known = (id: string): boolean => there.setup.cluster.index.has(id);
-  const linksOf = (links: readonly Link[]): readonly Link[] =>
-    links.filter(([from, to]) => known(from) && known(to));
+  if (action.kind === 'switch' || action.kind === 'lose') return undefined;
+  if ('message' in action) return isSameMessage(action.message, here, there) ? action : undefined;
+  if ('links' in action && action.links) {
+    const links = action.links.filter(([from, to]) => known(from) && known(to));
+    return links.length > 0 ? { ...action, links } : undefined;
+  }
+  if (!('node' in action)) return action;
+  if (!known(action.node)) return undefined;
+  const node = nodeOf(there, action.node);
   switch (action.kind) {
     case 'crash':
-    case 'restart': {
-      const node = there.nodes.find(({ id }) => id === action.node);
-      return node?.up === (action.kind === 'crash') ? action : undefined;
-    }
+    case 'restart':
+      return node.up === (action.kind === 'crash') ? action : undefined;
     case 'pause':
-    case 'resume': {
-      const node = there.nodes.find(({ id }) => id === action.node);
-      return node?.up && isPaused(node) === (action.kind === 'resume') ? action : undefined;
-    }
-    case 'clock':
-    case 'disk':
-      return known(action.node) ? action : undefined;
-    case 'slow':
-    case 'cut': {
-      const links = linksOf(action.links);
-      return links.length > 0 ? { ...action, links } : undefined;
-    }
-    case 'heal': {
-      if (!action.links) return action;
-      const links = linksOf(action.links);
-      return links.length > 0 ? { ...action, links } : undefined;
-    }
-    case 'fire': {
-      const node = there.nodes.find(({ id }) => id === action.node);
-      return node?.timers[action.timer] ? action : undefined;
-    }
+    case 'resume':
+      return node.up && isPaused(node) === (action.kind === 'resume') ? action : undefined;
+    case 'fire':
+      return node.timers[action.timer] ? action : undefined;
     case 'command': {
-      if (!known(action.node)) return undefined;
       const { to, ...rest } = action;
       return to === undefined || known(to) ? action : rest;
     }
-    case 'deliver':
-    case 'drop':
-    case 'duplicate':
-    case 'delay':
-    case 'tamper':
-      return isSameMessage(action.message, here, there) ? action : undefined;
     case 'turn':
     case 'forge':
     case 'given':
-      return here.setup.protocol === there.setup.protocol && known(action.node) ? action : undefined;
-    case 'again':
-    case 'hold':
-    case 'network':
-    case 'wait':
+      return here.setup.protocol === there.setup.protocol ? action : undefined;
+    default:
       return action;
-    case 'switch':
-    case 'lose':
-      return undefined;
   }
 }
 

@@ -5,7 +5,7 @@ import { fakeTime } from '../../../tools/testing/fake-time.ts';
 import { onScreen, playFor } from '../../../tools/testing/players.ts';
 import { diceOf } from '../../../tools/testing/random-faults.ts';
 import { addressOf, type LessonRoute, openLesson } from '../../stored/links/open-lesson.ts';
-import { messageActionsOf } from '../../app/parts/workbench/network-actions.ts';
+import { messageActionsOf } from '../../app/parts/workbench/action-menus.ts';
 import { nodeActionsOf } from '../../app/parts/workbench/node-actions.ts';
 import { askWhy } from '../../app/parts/workbench/shown-explanation.ts';
 import type { Lesson } from '../../course/lesson/lesson.ts';

@@ -1,5 +1,5 @@
 /** How a lesson plays a what-if. Its outcome comes from the explanations, which load when the first one begins. */
-import type { Action } from '../../engine/action.ts';
+import { type Action, traitsOf } from '../../engine/action.ts';
 import { load } from '../../engine/on-demand.ts';
 import type { Aftermath } from './actions.ts';
 import { batch } from './batch.ts';
@@ -8,23 +8,11 @@ import type { PlayCause } from './player-types.ts';
 
 /** With these actions the user takes over from the clock. */
 const MANUAL: readonly Action['kind'][] = ['deliver', 'lose', 'hold', 'wait'];
-/** These often come several at a time. */
-const PREPARATIONS: readonly Action['kind'][] = [
-  'turn',
-  'tamper',
-  'forge',
-  'drop',
-  'delay',
-  'duplicate',
-  'disk',
-  'again',
-  'given',
-];
 
 export function aftermathFor(audience: Audience, action: Action): Aftermath {
   if (audience === 'class') return { startsTimers: true, plays: true };
   if (audience === 'nobody' || MANUAL.includes(action.kind)) return {};
-  const prepares = action.kind === 'switch' ? action.node === undefined : PREPARATIONS.includes(action.kind);
+  const prepares = action.kind === 'switch' ? action.node === undefined : traitsOf(action).prepares;
   return { startsTimers: true, plays: !prepares };
 }
 

@@ -1,5 +1,5 @@
 /** Finds a branch's key events: those of the protocol, violations of its properties, and the user's actions. */
-import type { Action } from '../../engine/action.ts';
+import { traitsOf } from '../../engine/action.ts';
 import type { RunEvent } from '../../engine/event.ts';
 import { type Facts, isSameValue } from '../../engine/facts.ts';
 import { KEY_EVENT_CATEGORIES, type KeyEvent } from '../../engine/key-event.ts';
@@ -19,17 +19,6 @@ export function isAdvance({ kind }: Pick<RunKeyEvent, 'kind'>): boolean {
   const category = kind === 'violated' || kind === 'user action' ? undefined : KEY_EVENT_CATEGORIES[kind];
   return category === 'result' || category === 'progress';
 }
-
-/** User actions too minor to be key events by themselves. */
-const MINOR_ACTIONS: readonly Action['kind'][] = [
-  'wait',
-  'hold',
-  'network',
-  'deliver',
-  'lose',
-  'delay',
-  'duplicate',
-];
 
 /** A repeat within this many key events is dropped, unless the user acted in between. */
 const REMEMBERED = 3;
@@ -78,7 +67,7 @@ function keyEventAt({ protocol, hidden = [] }: Scan, was: Moment, is: Moment): R
   const event: RunEvent = { before: was.world, after: world, action, fired, ...(message && { message }) };
   const found = keyEventOf(protocol.facts, event, is.history, was.history);
   if (found && !(found.kind === 'requested' && by === 'user')) return { index, ...found };
-  return by === 'user' && !MINOR_ACTIONS.includes(action.kind) ? { index, kind: 'user action' } : undefined;
+  return by === 'user' && !traitsOf(action).isMinor ? { index, kind: 'user action' } : undefined;
 }
 
 interface Known {

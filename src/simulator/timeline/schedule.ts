@@ -3,6 +3,7 @@
  * skipped, and long sequences are compressed. Schedules are plain data, shared by pages, windows, videos and
  * tests.
  */
+import { traitsOf } from '../../engine/action.ts';
 import { fingerprintOf } from '../../engine/fingerprint.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import type { Message, World } from '../../engine/world.ts';
@@ -80,8 +81,6 @@ interface Event {
   readonly isNews: boolean;
 }
 
-/** Actions with no immediate visible effect. */
-const UNSEEN = ['wait', 'hold', 'delay', 'network', 'switch'];
 /** Action kinds that are grouped with another kind. */
 const TOGETHER: Readonly<Record<string, string>> = { heal: 'cut', drop: 'lose' };
 
@@ -109,7 +108,7 @@ function eventsOf({ protocol, branch, from, to }: Stretch, isMain: boolean): rea
       index,
       isMain,
       isNews,
-      ...(isUserAction && !UNSEEN.includes(kind) && { userAction: TOGETHER[kind] ?? kind }),
+      ...(isUserAction && !traitsOf({ kind }).isUnseen && { userAction: TOGETHER[kind] ?? kind }),
       ...(message && !isUserAction && { message }),
     };
   });

@@ -2,10 +2,10 @@
  * Encodes user actions for share links. With the seed and scenario, they determine the whole run.
  * The format is readable: `81.612.crash.S1` crashes S1 after moment 81, at 612 virtual ms.
  */
-import type { Action, Link } from '../../engine/action.ts';
+import type { Action, ActionOf, Link } from '../../engine/action.ts';
 import { MAX_FORGERY_LENGTH } from '../../engine/adversary.ts';
 import { MAX_CLOCK_FACTOR } from '../../engine/node-faults.ts';
-import { type Cluster, messageName, parseMessageName } from '../../engine/world.ts';
+import { type Cluster, messageName, type NodeId, parseMessageName } from '../../engine/world.ts';
 import { messageOf } from '../../engine/words.ts';
 import type { Branch } from './timeline.ts';
 
@@ -36,62 +36,124 @@ export function userActionsOf(branch: Branch, from = 0): readonly UserAction[] {
   return userActions;
 }
 
+/** How an action is written after its kind. `read` gets untrusted words, and throws a user-facing error. */
+interface LinkForm<A> {
+  write(action: A, cluster: Cluster): readonly (string | number)[];
+  read(words: readonly string[], cluster: Cluster): Omit<A, 'kind'>;
+}
+
+const ON_NODE: LinkForm<{ readonly node: NodeId }> = {
+  write: ({ node }) => [node],
+  read: ([node], cluster) => ({ node: nodeFrom(cluster, node) }),
+};
+
+const ON_MESSAGE: LinkForm<{ readonly message: number }> = {
+  write: ({ message }, cluster) => [messageName(cluster, message)],
+  read: ([message], cluster) => ({ message: messageFrom(cluster, message) }),
+};
+
+const NETWORK_SETTINGS = ['latencyMin', 'latencyMax', 'loss', 'duplication'] as const;
+
+const LINK_FORMS: { readonly [Kind in Action['kind']]: LinkForm<ActionOf<Kind>> } = {
+  deliver: ON_MESSAGE,
+  lose: ON_MESSAGE,
+  drop: ON_MESSAGE,
+  duplicate: ON_MESSAGE,
+  delay: {
+    write: ({ message, by }, cluster) => [messageName(cluster, message), by],
+    read: ([message, by], cluster) => ({ message: messageFrom(cluster, message), by: time(by) }),
+  },
+  fire: {
+    write: ({ node, timer }) => [node, timer],
+    read: ([node, timer], cluster) => ({ node: nodeFrom(cluster, node), timer: text(timer) }),
+  },
+  command: {
+    write: ({ node, command, to }) => [node, command, ...(to ? [to] : [])],
+    read: ([node, command, to], cluster) => ({
+      node: nodeFrom(cluster, node),
+      command: text(command),
+      ...(to !== undefined && { to: nodeFrom(cluster, to) }),
+    }),
+  },
+  crash: ON_NODE,
+  restart: ON_NODE,
+  pause: ON_NODE,
+  resume: ON_NODE,
+  clock: {
+    write: ({ node, rate }) => [node, rate],
+    read: ([node, rate], cluster) => ({ node: nodeFrom(cluster, node), rate: clockRate(rate) }),
+  },
+  disk: {
+    write: ({ node, syncs }) => [node, syncs ? 'sync' : 'nosync'],
+    read: ([node, mode], cluster) => ({ node: nodeFrom(cluster, node), syncs: mode === 'sync' }),
+  },
+  slow: {
+    write: ({ by, links }) => [by, ...links.map(linkText)],
+    read: ([by, ...links], cluster) => ({ links: linksFrom(cluster, links), by: time(by) }),
+  },
+  cut: {
+    write: ({ stopsAll, links }) => [...(stopsAll ? [STOPS_ALL] : []), ...links.map(linkText)],
+    read: (words, cluster) =>
+      words[0] === STOPS_ALL
+        ? { links: linksFrom(cluster, words.slice(1)), stopsAll: true }
+        : { links: linksFrom(cluster, words) },
+  },
+  heal: {
+    write: ({ links = [] }) => links.map(linkText),
+    read: (links, cluster) => (links.length === 0 ? {} : { links: linksFrom(cluster, links) }),
+  },
+  switch: {
+    write: ({ rule, on, node }) => [rule, on ? 'on' : 'off', ...(node ? [node] : [])],
+    read: ([rule, state, node], cluster) => ({
+      rule: text(rule),
+      on: state === 'on',
+      ...(node !== undefined && { node: nodeFrom(cluster, node) }),
+    }),
+  },
+  hold: { write: ({ held }) => [held ? 'yes' : 'no'], read: ([held]) => ({ held: held === 'yes' }) },
+  network: { write: (action) => NETWORK_SETTINGS.map((name) => action[name] ?? ''), read: networkSettings },
+  turn: {
+    write: ({ node, way }) => [node, way],
+    read: ([node, way], cluster) => ({
+      node: nodeFrom(cluster, node),
+      way: way === '' ? '' : text(way, MAX_STRATEGY_LENGTH),
+    }),
+  },
+  tamper: {
+    write: (action, cluster) => [messageName(cluster, action.message), action.text],
+    read: ([message, said], cluster) => ({
+      message: messageFrom(cluster, message),
+      text: text(said, MAX_FORGERY_LENGTH),
+    }),
+  },
+  forge: {
+    write: (action) => [action.node, action.to, action.text],
+    read: ([node, to, said], cluster) => ({
+      node: nodeFrom(cluster, node),
+      to: nodeFrom(cluster, to),
+      text: text(said, MAX_FORGERY_LENGTH),
+    }),
+  },
+  again: { write: () => [], read: () => ({}) },
+  given: {
+    write: (action) => [action.node, action.text],
+    read: ([node, state], cluster) => ({
+      node: nodeFrom(cluster, node),
+      text: text(state, MAX_STRATEGY_LENGTH),
+    }),
+  },
+  wait: { write: ({ until }) => [until], read: ([until]) => ({ until: time(until) }) },
+};
+
 const linkText = ([from, to]: Link): string => `${from}>${to}`;
 
-/** The fields of an action, with message ids in readable form. */
-function wordsOf(cluster: Cluster, action: Action): readonly (string | number)[] {
-  switch (action.kind) {
-    case 'deliver':
-    case 'lose':
-    case 'drop':
-    case 'duplicate':
-      return [action.kind, messageName(cluster, action.message)];
-    case 'delay':
-      return [action.kind, messageName(cluster, action.message), action.by];
-    case 'fire':
-      return [action.kind, action.node, action.timer];
-    case 'command':
-      return [action.kind, action.node, action.command, ...(action.to ? [action.to] : [])];
-    case 'crash':
-    case 'restart':
-    case 'pause':
-    case 'resume':
-      return [action.kind, action.node];
-    case 'clock':
-      return [action.kind, action.node, action.rate];
-    case 'disk':
-      return [action.kind, action.node, action.syncs ? 'sync' : 'nosync'];
-    case 'slow':
-      return [action.kind, action.by, ...action.links.map(linkText)];
-    case 'cut':
-      return [action.kind, ...(action.stopsAll ? [STOPS_ALL] : []), ...action.links.map(linkText)];
-    case 'heal':
-      return [action.kind, ...(action.links ?? []).map(linkText)];
-    case 'switch':
-      return [action.kind, action.rule, action.on ? 'on' : 'off', ...(action.node ? [action.node] : [])];
-    case 'hold':
-      return [action.kind, action.held ? 'yes' : 'no'];
-    case 'network':
-      return [
-        action.kind,
-        action.latencyMin ?? '',
-        action.latencyMax ?? '',
-        action.loss ?? '',
-        action.duplication ?? '',
-      ];
-    case 'given':
-      return [action.kind, action.node, action.text];
-    case 'turn':
-      return [action.kind, action.node, action.way];
-    case 'tamper':
-      return [action.kind, messageName(cluster, action.message), action.text];
-    case 'forge':
-      return [action.kind, action.node, action.to, action.text];
-    case 'again':
-      return [action.kind];
-    case 'wait':
-      return [action.kind, action.until];
-  }
+const wordsOf = (cluster: Cluster, action: Action): readonly (string | number)[] =>
+  (LINK_FORMS[action.kind] as LinkForm<Action>).write(action, cluster);
+
+function actionFrom(cluster: Cluster, kind: string, words: readonly string[], isScript = false): Action {
+  if (!Object.hasOwn(LINK_FORMS, kind) || (kind === 'given' && !isScript))
+    throw new Error(`"${kind}" is not an action`);
+  return { kind, ...LINK_FORMS[kind as Action['kind']].read(words, cluster) } as Action;
 }
 
 /** URL-encodes a field, including the separators `.` and `~`. */
@@ -100,7 +162,7 @@ const escaped = (word: string | number): string =>
 
 /** An action without its place in a run: `crash.S1`. */
 export const writeAction = (cluster: Cluster, action: Action): string =>
-  wordsOf(cluster, action).map(escaped).join('.');
+  [action.kind, ...wordsOf(cluster, action)].map(escaped).join('.');
 
 /** Throws a user-facing error if the text is no action. */
 export function readAction(cluster: Cluster, text: string): Action {
@@ -111,10 +173,9 @@ export function readAction(cluster: Cluster, text: string): Action {
 /** Serializes user actions for a link. */
 export function writeUserActions(cluster: Cluster, userActions: readonly UserAction[]): string {
   return userActions
-    .map(({ after, at, action, by }) => {
-      const [kind, ...words] = wordsOf(cluster, action);
-      return [after, at, by ? WORKLOAD_WORD : kind!, ...words].map(escaped).join('.');
-    })
+    .map(({ after, at, action, by }) =>
+      [after, at, by ? WORKLOAD_WORD : action.kind, ...wordsOf(cluster, action)].map(escaped).join('.'),
+    )
     .join('~');
 }
 
@@ -136,9 +197,7 @@ export function readUserActions(cluster: Cluster, text: string, isScript = false
       const place = { after: count(after), at: time(at) };
       if (kind === WORKLOAD_WORD)
         return { ...place, action: actionFrom(cluster, 'command', words), by: 'workload' };
-      const action =
-        isScript && kind === 'given' ? givenFrom(cluster, words) : actionFrom(cluster, kind ?? '', words);
-      return { ...place, action };
+      return { ...place, action: actionFrom(cluster, kind ?? '', words, isScript) };
     } catch (error) {
       throw new Error(`action ${i + 1} cannot be read: ${messageOf(error)}`, { cause: error });
     }
@@ -176,11 +235,12 @@ function messageFrom(cluster: Cluster, word: string | undefined): number {
   return id;
 }
 
-function linkFrom(cluster: Cluster, word: string): Link {
-  const [from, to, ...rest] = word.split('>');
-  if (rest.length > 0) throw new Error(`"${word}" is not a link`);
-  return [nodeFrom(cluster, from), nodeFrom(cluster, to)];
-}
+const linksFrom = (cluster: Cluster, words: readonly string[]): readonly Link[] =>
+  words.map((word) => {
+    const [from, to, ...rest] = word.split('>');
+    if (rest.length > 0) throw new Error(`"${word}" is not a link`);
+    return [nodeFrom(cluster, from), nodeFrom(cluster, to)];
+  });
 
 /** Enough for a Byzantine strategy that covers every general and relay path. */
 const MAX_STRATEGY_LENGTH = 2_000;
@@ -191,80 +251,9 @@ function text(word: string | undefined, most = 80): string {
   return word;
 }
 
-const givenFrom = (cluster: Cluster, [node, state]: readonly string[]): Action => ({
-  kind: 'given',
-  node: nodeFrom(cluster, node),
-  text: text(state, MAX_STRATEGY_LENGTH),
-});
-
-function actionFrom(cluster: Cluster, kind: string, words: readonly string[]): Action {
-  const [a, b, c] = words;
-  switch (kind) {
-    case 'deliver':
-    case 'lose':
-    case 'drop':
-    case 'duplicate':
-      return { kind, message: messageFrom(cluster, a) };
-    case 'delay':
-      return { kind, message: messageFrom(cluster, a), by: time(b) };
-    case 'fire':
-      return { kind, node: nodeFrom(cluster, a), timer: text(b) };
-    case 'command':
-      return {
-        kind,
-        node: nodeFrom(cluster, a),
-        command: text(b),
-        ...(c !== undefined && { to: nodeFrom(cluster, c) }),
-      };
-    case 'crash':
-    case 'restart':
-    case 'pause':
-    case 'resume':
-      return { kind, node: nodeFrom(cluster, a) };
-    case 'clock':
-      return { kind, node: nodeFrom(cluster, a), rate: clockRate(b) };
-    case 'disk':
-      return { kind, node: nodeFrom(cluster, a), syncs: b === 'sync' };
-    case 'slow':
-      return { kind, links: words.slice(1).map((word) => linkFrom(cluster, word)), by: time(a) };
-    case 'cut':
-      return a === STOPS_ALL
-        ? { kind, links: words.slice(1).map((word) => linkFrom(cluster, word)), stopsAll: true }
-        : { kind, links: words.map((word) => linkFrom(cluster, word)) };
-    case 'heal':
-      return words.length === 0 ? { kind } : { kind, links: words.map((word) => linkFrom(cluster, word)) };
-    case 'switch':
-      return { kind, rule: text(a), on: b === 'on', ...(c !== undefined && { node: nodeFrom(cluster, c) }) };
-    case 'hold':
-      return { kind, held: a === 'yes' };
-    case 'network':
-      return { kind, ...settings(words) };
-    case 'turn':
-      return { kind, node: nodeFrom(cluster, a), way: b === '' ? '' : text(b, MAX_STRATEGY_LENGTH) };
-    case 'tamper':
-      return { kind, message: messageFrom(cluster, a), text: text(b, MAX_FORGERY_LENGTH) };
-    case 'forge':
-      return {
-        kind,
-        node: nodeFrom(cluster, a),
-        to: nodeFrom(cluster, b),
-        text: text(c, MAX_FORGERY_LENGTH),
-      };
-    case 'again':
-      return { kind };
-    case 'wait':
-      return { kind, until: time(a) };
-    default:
-      throw new Error(`"${kind}" is not an action`);
-  }
-}
-
-function settings(
-  words: readonly string[],
-): Partial<Record<'latencyMin' | 'latencyMax' | 'loss' | 'duplication', number>> {
-  const names = ['latencyMin', 'latencyMax', 'loss', 'duplication'] as const;
-  const found: Partial<Record<(typeof names)[number], number>> = {};
-  names.forEach((name, i) => {
+function networkSettings(words: readonly string[]): Omit<ActionOf<'network'>, 'kind'> {
+  const found: Partial<Record<(typeof NETWORK_SETTINGS)[number], number>> = {};
+  NETWORK_SETTINGS.forEach((name, i) => {
     const word = words[i];
     if (word === undefined || word === '') return;
     const value = time(word);

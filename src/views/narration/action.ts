@@ -1,12 +1,20 @@
-/** The one table that puts an action into words, in every form that a screen needs. */
-import type { Action, Link } from '../../engine/action.ts';
+/** Puts an action into words, in every form that a screen needs. */
+import type { Action, ActionOf, KindWithRole, Link } from '../../engine/action.ts';
 import { durableFields, unsyncedFields } from '../../engine/disk.ts';
 import { linksInWords } from '../../engine/links-in-words.ts';
-import { isWaiting } from '../../engine/node-faults.ts';
+import { clockRateOf, isPaused, isWaiting } from '../../engine/node-faults.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import { displayName, type RunEvent } from '../../engine/view-model.ts';
-import { listInWords } from '../../engine/words.ts';
-import { findInFlight, isCut, type Message, type NodeId, nodeOf, type World } from '../../engine/world.ts';
+import { listInWords, plural } from '../../engine/words.ts';
+import {
+  findInFlight,
+  isCut,
+  type Message,
+  type Node,
+  type NodeId,
+  nodeOf,
+  type World,
+} from '../../engine/world.ts';
 import { type ClassifiedAction, classifyAction, partsOf } from './classify-action.ts';
 
 export interface ActionWords {
@@ -34,7 +42,7 @@ interface Context extends TakenAction, Readonly<Record<'from' | 'to' | 'type' | 
 /** Words of a command that a title has room for. */
 const MAX_WORDS = 4;
 
-const formatPercent = (part: number): string => `${Math.round(part * 1000) / 10} %`;
+export const formatPercent = (part: number): string => `${Math.round(part * 1000) / 10} %`;
 
 const lowered = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1);
 
@@ -341,6 +349,47 @@ const TABLE: {
     sentence: `Time advances to ${Math.round(after.now)} ms.`,
   }),
 };
+
+/** How pictures mark a fault of a node that is up: on the node while it lasts, and on its lifeline where it changes. */
+interface FaultLabels<A> {
+  onNode(node: Node): string | false;
+  onLifeline(action: A): string;
+}
+
+const clockLabel = (rate: number): string => (rate > 1 ? 'fast clock' : 'slow clock');
+
+type NodeFault = Extract<ActionOf<Exclude<KindWithRole<'fault'>, 'crash'>>, { readonly node: NodeId }>;
+
+/** The gravest first. */
+const FAULT_LABELS: { readonly [Kind in NodeFault['kind']]: FaultLabels<ActionOf<Kind>> } = {
+  pause: { onNode: (node) => isPaused(node) && 'paused', onLifeline: () => 'pause' },
+  disk: {
+    onNode: ({ faults }) => faults?.synced !== undefined && 'no fsync',
+    onLifeline: ({ syncs }) => (syncs ? 'fsync' : 'no fsync'),
+  },
+  clock: {
+    onNode: (node) => clockRateOf(node) !== 1 && clockLabel(clockRateOf(node)),
+    onLifeline: ({ rate }) => (rate === 1 ? 'exact clock' : clockLabel(rate)),
+  },
+};
+
+export const lifelineLabel = (action: NodeFault): string =>
+  (FAULT_LABELS[action.kind] as FaultLabels<NodeFault>).onLifeline(action);
+
+export function faultLabels(node: Node): readonly string[] {
+  if (!node.faults) return [];
+  const { off } = node.faults;
+  return [
+    ...Object.values(FAULT_LABELS).map((labels) => labels.onNode(node)),
+    off && `${plural(off.length, 'rule')} off`,
+  ].filter((label) => typeof label === 'string');
+}
+
+/** For a place with room for one label: `paused, …`. The node's menu lists them all. */
+export function shortFaultLabel(node: Node): string | undefined {
+  const [first, ...rest] = faultLabels(node);
+  return rest.length > 0 ? `${first}, …` : first;
+}
 
 export function actionWords(protocol: Protocol, event: TakenAction): ActionWords {
   const { action, message, before } = event;

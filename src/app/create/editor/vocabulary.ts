@@ -3,7 +3,6 @@ import { compilePhrase, type Phrase } from '../../../engine/phrase.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
 import { languageOf } from '../../../course/lesson/language/script.ts';
 import { usualNodes } from '../../../course/lesson/playback/setup.ts';
-import { verbHelp } from '../../../course/lesson/language/action-help.ts';
 import { displayName } from '../../../engine/view-model.ts';
 
 /** A phrase with what it means, or an example of it. */
@@ -35,7 +34,7 @@ export function vocabularyOf(protocol: Protocol): Vocabulary {
     Object.values(rules).map(({ stimulus }) => stimulus),
   );
   return {
-    verbs: verbs.map(({ pattern, says = verbHelp[pattern] ?? '', claim }) => ({
+    verbs: verbs.map(({ pattern, says, claim }) => ({
       phrase: compilePhrase(pattern),
       says,
       claim,

@@ -3,8 +3,8 @@ import { type ReactElement, useId, useRef } from 'react';
 import type { Action } from '../../../engine/action.ts';
 import type { Player } from '../../../playback/player/player.ts';
 import { Button } from '../../../views/ui/Button.tsx';
+import { finerFaultsIn } from '../../parts/workbench/action-menus.ts';
 import { TEXT_THROTTLE_MS, usePlayer } from '../../parts/workbench/hooks.ts';
-import { finerFaultsIn } from './finer-faults.ts';
 
 export function FaultsInEffect({ player }: { readonly player: Player }): ReactElement | null {
   const heading = useId();

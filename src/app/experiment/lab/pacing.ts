@@ -11,7 +11,7 @@ import {
   upcoming,
   type Workload,
 } from '../../../simulator/drivers/run.ts';
-import type { Action } from '../../../engine/action.ts';
+import { hasRole, traitsOf } from '../../../engine/action.ts';
 import { issuedCommands } from '../../../playback/lab/commands.ts';
 import { decidesOnce, leaderIn, MOST_COMMANDS } from '../../../playback/lab/workload.ts';
 import { LONGEST } from '../../../playback/player/cursor.ts';
@@ -51,17 +51,6 @@ export const LINGER_MS = 4000;
 
 /** Playback pauses after this many events, because every one of them stays in memory. */
 export const MAX_UNATTENDED_EVENTS = 20_000;
-
-const FAULTS: readonly Action['kind'][] = [
-  'crash',
-  'restart',
-  'cut',
-  'heal',
-  'pause',
-  'resume',
-  'clock',
-  'slow',
-];
 
 export interface LabPacing extends Required<Pick<PlayerRules, 'pace' | 'aftermath'>> {
   /** The player's `version` at which no further key event was found. */
@@ -258,7 +247,7 @@ export function labPacing(player: Player, start: number): LabPacing {
     // Lies, settings and drops can be staged in an idle lab, unless it has stopped by itself.
     aftermath: (action) => ({
       plays:
-        FAULTS.includes(action.kind) ||
+        (hasRole(action, 'fault', 'repair') && !traitsOf(action).prepares) ||
         isRoutine(action) ||
         stoppedAt.getState() === player.moment() ||
         (action.kind === 'turn' &&

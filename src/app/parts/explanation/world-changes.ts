@@ -1,4 +1,5 @@
 /** What a what-if has changed since the moment at which the reader acted, as far as a picture's words depend on it. */
+import { traitsOf } from '../../../engine/action.ts';
 import { sameContent } from '../../../engine/fingerprint.ts';
 import { isActive } from '../../../engine/node-faults.ts';
 import { isCut, type Node, type NodeId, type World } from '../../../engine/world.ts';
@@ -13,8 +14,6 @@ export interface WorldChanges {
   /** More has happened than faults that only stop something. */
   readonly hasEvents: boolean;
 }
-
-const SILENT_ACTIONS: readonly unknown[] = ['crash', 'pause', 'cut', 'hold'];
 
 /** A link has two ends. Its change counts for the one with more changed links, so that isolating a node concerns that node alone. */
 function relinked(before: World, after: World): readonly NodeId[] {
@@ -64,6 +63,6 @@ export function worldChanges({ protocol, branch }: Run, from: number, to: number
       ...lost.flatMap((message) => [message.from, message.to]),
     ]),
     hasMovedOn: advanced.length > 0 || !sameContent(before.off, after.off),
-    hasEvents: since.some(({ action }) => !SILENT_ACTIONS.includes(action!.kind)),
+    hasEvents: since.some(({ action }) => !traitsOf(action!).onlyStops),
   };
 }

@@ -1,6 +1,7 @@
 /** Draws a player's moment as the network, the logs, the sequence diagram or a table, and hands the reader's input to that player. */
 import { type ReactElement, use, useMemo } from 'react';
 import type { Picture } from '../../../course/lesson/picture.ts';
+import { LINK_MOVES } from '../../../course/lesson/task/moves.ts';
 import { drawsLogs } from '../../../engine/view-model-parts.ts';
 import type { Player } from '../../../playback/player/player.ts';
 import type { QuorumSizes, RunQuorums } from '../../../simulator/timeline/subject.ts';
@@ -16,7 +17,6 @@ import { partitionAction } from './partition.ts';
 import type { SequenceFigureProps } from './SequenceFigure.tsx';
 import { press } from './press.ts';
 import { movesAllowedBy } from './task-input.ts';
-import { LINK_MOVES } from './sample-moves.ts';
 import { shownQuorums } from './shown-quorums.ts';
 import { HealInBar } from './heal-in-bar.ts';
 

@@ -1,13 +1,11 @@
 /** The part of a node's menu for faults short of a crash: its clock, its disk and its own rules. */
 import { Fragment, type ReactElement } from 'react';
 import type { Action } from '../../../engine/action.ts';
-import { unsyncedFields } from '../../../engine/disk.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
-import { listInWords } from '../../../engine/words.ts';
 import type { Node, World } from '../../../engine/world.ts';
 import { Button } from '../../../views/ui/Button.tsx';
 import { Select } from '../../../views/ui/Select.tsx';
-import { nodeSettingsOf } from './node-fault-actions.ts';
+import { nodeSettingsOf } from './action-menus.ts';
 
 interface NodeFaultsMenuProps {
   readonly protocol: Protocol;
@@ -26,11 +24,10 @@ export function NodeFaultsMenu({
 }: NodeFaultsMenuProps): ReactElement | null {
   const settings = nodeSettingsOf(protocol, world, node);
   if (settings.length === 0) return null;
-  const unsynced = unsyncedFields(protocol, world, node);
   const switchOn = (rule: string): Action => ({ kind: 'switch', rule, on: true, node: node.id });
   return (
     <div className="menu-faults">
-      {settings.map(({ name, current, items }) => {
+      {settings.map(({ name, current, placeholder, items, note }) => {
         const choices = items
           .filter(({ action }) => may(action))
           .map(({ key, label }) => ({ value: key, label }));
@@ -42,20 +39,14 @@ export function NodeFaultsMenu({
                 <Select
                   isAction
                   value={current}
-                  choices={
-                    name === 'Bug'
-                      ? [{ value: '', label: `switch a rule off at ${node.id} only` }, ...choices]
-                      : choices
-                  }
+                  choices={placeholder ? [{ value: '', label: placeholder }, ...choices] : choices}
                   onChoose={(value) => {
                     const chosen = items.find(({ key }) => key === value);
                     if (chosen) act(chosen.action);
                   }}
                 />
               </label>
-              {name === 'Disk' && unsynced.length > 0 && (
-                <p>A crash now loses its changes to {listInWords(unsynced)}.</p>
-              )}
+              {note && <p>{note}</p>}
             </Fragment>
           )
         );

@@ -1,5 +1,6 @@
 /** A figure's words: the sentence below it, which narrates the current event, and its description. */
 import { type ReactElement, useEffect } from 'react';
+import { hasRole } from '../../../engine/action.ts';
 import type { RunEvent } from '../../../engine/view-model.ts';
 import type { NodeId } from '../../../engine/world.ts';
 import { FigureDescription, type FigureDescriptionProps } from './FigureDescription.tsx';
@@ -16,30 +17,9 @@ interface SentenceProps extends FigureDescriptionProps {
 
 /** Whether the viewpoint node cannot observe this event. */
 function isElsewhere({ action, message, fired }: RunEvent, viewpoint: NodeId): boolean {
-  switch (action.kind) {
-    case 'again':
-    case 'given':
-    case 'hold':
-    case 'network':
-    case 'switch':
-    case 'wait':
-      return false;
-    case 'deliver':
-      return message?.to !== viewpoint;
-    case 'clock':
-    case 'command':
-    case 'crash':
-    case 'disk':
-    case 'pause':
-    case 'resume':
-    case 'fire':
-    case 'forge':
-    case 'restart':
-    case 'turn':
-      return action.node !== viewpoint;
-    default:
-      return fired.every(({ node }) => node !== viewpoint);
-  }
+  if (action.kind === 'deliver') return message?.to !== viewpoint;
+  if (hasRole(action, 'setting', 'control')) return false;
+  return 'node' in action ? action.node !== viewpoint : fired.every(({ node }) => node !== viewpoint);
 }
 
 export { figuresInWords } from './FigureDescription.tsx';

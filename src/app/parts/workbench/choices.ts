@@ -1,6 +1,6 @@
 /** Lists a task's moves by node, as the menus of the nodes and of the messages offer them. */
 import { taskCommands } from '../../../course/lesson/task/available-moves.ts';
-import { allows as taskAllows } from '../../../course/lesson/task/moves.ts';
+import { allows as taskAllows, MENU_MOVES } from '../../../course/lesson/task/moves.ts';
 import type { Action } from '../../../engine/action.ts';
 import { isActive } from '../../../engine/node-faults.ts';
 import type { Node, NodeId } from '../../../engine/world.ts';
@@ -9,7 +9,6 @@ import { offeredWords } from '../../../views/narration/action.ts';
 import { messageInWords } from '../../../views/shared/labels/spoken.ts';
 import { offersFor } from './message-offers.ts';
 import { nodeActionsOf } from './node-actions.ts';
-import { MENU_MOVES } from './sample-moves.ts';
 import { movesAllowedBy } from './task-input.ts';
 
 export interface ListedMove {

@@ -3,9 +3,9 @@ import type { Action } from '../../../engine/action.ts';
 import { adversaryOf } from '../../../engine/equivocation.ts';
 import type { Message, World } from '../../../engine/world.ts';
 import type { Player } from '../../../playback/player/player.ts';
+import { messageActionsOf } from './action-menus.ts';
 import { replacementsFor } from './byzantine-messages.ts';
 import { lieIn } from './liar.ts';
-import { messageActionsOf } from './network-actions.ts';
 
 const MAIN_LIES = 3;
 

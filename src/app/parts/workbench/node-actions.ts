@@ -6,8 +6,7 @@ import { teachingOf } from '../../../engine/teaching.ts';
 import { displayName } from '../../../engine/view-model.ts';
 import { isCut, type Node, type World } from '../../../engine/world.ts';
 import { freshCommand, nextInSequence, requestsIn } from '../../../playback/lab/commands.ts';
-import { hasTimingFaults } from './fault-choices.ts';
-import type { MenuItem } from './menu-item.ts';
+import { type MenuItem, nodeFaultActionsOf } from './action-menus.ts';
 
 export interface NodeActions {
   /** Crash or restart. */
@@ -98,9 +97,7 @@ export function nodeActionsOf(run: Run, world: World, node: Node, isFree = true)
         isMain:
           viewModel.timerWords?.[timer] !== undefined || (timer === ring && !leads && !protocol.inRounds),
       })),
-      ...(isActive(node) && hasTimingFaults(protocol)
-        ? [{ key: 'pause', label: 'Pause', action: { kind: 'pause', node: id } as const, isMain: true }]
-        : []),
+      ...nodeFaultActionsOf(protocol, node).map((item) => ({ ...item, isMain: true })),
     ],
     suggestion: takesCommands ? (fresh ?? offered[0] ?? '') : undefined,
   };

@@ -1,15 +1,16 @@
 /** What a press on the figure does while the reader has a move to make. */
-import type { Invitation, ScriptedMove } from '../../../course/lesson/playback/invitation.ts';
+import type { Invitation } from '../../../course/lesson/playback/invitation.ts';
+import { LINK_MOVES } from '../../../course/lesson/task/moves.ts';
+import type { Action } from '../../../engine/action.ts';
 import { isLie, joins } from '../../../playback/player/invited-move.ts';
 import type { Player } from '../../../playback/player/player.ts';
 import { isReplayed } from '../../../playback/player/position.ts';
 import type { Selection } from '../../../views/shared/input/selection.ts';
-import { LINK_MOVES } from './sample-moves.ts';
 import { movesAllowedBy, pressedMove } from './task-input.ts';
 import { findInFlight } from '../../../engine/world.ts';
 
 /** The move that acts on what the reader has pressed. */
-export const moveOn = ({ moves }: Invitation, pressed: Selection): ScriptedMove | undefined =>
+export const moveOn = ({ moves }: Invitation, pressed: Selection): Action | undefined =>
   moves.find((move) =>
     pressed.kind === 'link'
       ? 'links' in move && joins(move.links ?? [], pressed.from, pressed.to)

@@ -1,3 +1,4 @@
+import { TASK_MOVES } from '../../../course/lesson/language/actions.ts';
 import { allows, type Move } from '../../../course/lesson/task/moves.ts';
 import type { NodeId } from '../../../engine/world.ts';
 import type { Player } from '../../../playback/player/player.ts';
@@ -8,7 +9,8 @@ export function whyNoMoves(player: Player, node: NodeId, moves: readonly Move[])
   const taskState = player.task();
   if (!taskState) return undefined;
   const { task } = taskState.challenge.weak;
-  if (task.only?.some((kind) => ['clock', 'disk', 'switch'].includes(kind))) return undefined;
+  const named = (task.only ?? []).map((kind) => TASK_MOVES[kind]);
+  if (named.some(({ isNamedOnly, isOnNode, sample }) => isNamedOnly && isOnNode && sample)) return undefined;
   const reasons = moves
     .filter((move) => allows(task, taskState.run.protocol, move))
     .map((move) => refusalOf(taskState, move));

@@ -2,12 +2,13 @@
 import { latest, type Run } from '../../../simulator/drivers/run.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
 import { messageOf } from '../../../engine/words.ts';
-import { moveKinds, type Lesson, type ScriptLine, type TaskBlock } from '../lesson.ts';
+import { type MoveKind, moveKinds, TASK_MOVES } from '../language/actions.ts';
+import type { Lesson, ScriptLine, TaskBlock } from '../lesson.ts';
 import { isOverBudget } from '../limits.ts';
 import type { Playback } from '../playback/playback.ts';
 import { inOrder, type Problem, problemAt, type Report } from '../problem.ts';
 import { moveSpellings } from '../parser/spellings.ts';
-import { allows, coversType, type KnownMove, makeMove, MOVE_KINDS, settle, moveEnds } from '../task/moves.ts';
+import { allows, coversType, type KnownMove, makeMove, moveEnds, moveKindOf, settle } from '../task/moves.ts';
 import { attemptWith, movesFor, type OpenTask, openLessonTask } from '../task/task.ts';
 import { languageOf } from '../language/script.ts';
 import { didYouMean } from '../../../engine/spelling.ts';
@@ -76,7 +77,7 @@ function checkTargets({ task, run }: OpenTask, report: Report): void {
       kind === 'timeout' ? timers.flatMap((one) => [one, names[one] ?? one]) : kind === 'tell' ? verbs : [];
     const known = [...new Set([...ids, ...others])];
     const stranger = targets.find((name) => !known.includes(name));
-    if (['deliver', 'drop', 'duplicate', 'cut', 'slow', 'settle'].includes(kind))
+    if (!TASK_MOVES[kind as MoveKind].isOnNode)
       report(task.line, 1, `"${kind}" is not a move on a node`, 'limit it with a Forbid: line instead');
     else if (stranger !== undefined)
       report(
@@ -116,7 +117,7 @@ function attempt(
   const run = attemptWith(open);
   for (const [i, { move }] of moves.entries()) {
     if (!allows(open.task, run.protocol, move)) {
-      const name = moveSpellings.names[moveKinds.indexOf(MOVE_KINDS[move.kind]!)] ?? move.kind;
+      const name = moveSpellings.names[moveKinds.indexOf(moveKindOf(move)!)] ?? move.kind;
       report(line, 1, `the move "${name}" is not allowed in this task`, 'change the moves, or only=');
     }
     makeMove(open, run, move);

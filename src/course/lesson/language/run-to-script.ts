@@ -4,6 +4,7 @@ import type { Protocol } from '../../../engine/protocol.ts';
 import { findInFlight, type Message, type World } from '../../../engine/world.ts';
 import { forkRun, latest, type Run } from '../../../simulator/drivers/run.ts';
 import { messageOf } from '../../../engine/words.ts';
+import { SCRIPT_FORMS, type ScriptForm } from './actions.ts';
 import { languageOf } from './script.ts';
 
 export type LessonLines =
@@ -22,56 +23,14 @@ function onLink({ inFlight }: World, { id, from, to, body }: Message): 'oldest' 
 /** Candidate lines for an action, simplest first. `lineFor` verifies them. */
 function candidateLines(protocol: Protocol, world: World, action: Action): readonly string[] {
   const message = 'message' in action ? findInFlight(world, action.message) : undefined;
-  const which = message && onLink(world, message);
-  const about = message ? `${message.body.type} ${message.from} -> ${message.to}` : '';
-  switch (action.kind) {
-    case 'deliver':
-      return which === 'newest' ? [`deliver last ${about}`] : [`deliver ${about}`];
-    case 'lose':
-    case 'drop':
-      return [`drop ${about}`];
-    case 'duplicate':
-      return [`duplicate ${about}`];
-    case 'delay':
-      return [`delay ${about} by ${action.by}ms`];
-    case 'crash':
-    case 'restart':
-    case 'pause':
-    case 'resume':
-      return [`${action.kind} ${action.node}`];
-    case 'clock':
-      return [`clock of ${action.node} runs at ${Math.round(action.rate * 100)} percent`];
-    case 'disk':
-      return [`${action.node} ${action.syncs ? 'starts' : 'stops'} syncing`];
-    case 'slow': {
-      const [from, to] = action.links[0] ?? [];
-      return [`slow ${from} ${action.links.length > 1 ? '-' : '->'} ${to} by ${action.by}ms`];
-    }
-    case 'fire':
-      return [`fire ${action.timer} of ${action.node}`];
-    case 'cut':
-    case 'heal': {
-      const [[from, to] = [], ...rest] = action.links ?? [];
-      if (from === undefined || to === undefined) return [action.kind];
-      return rest.length === 0
-        ? [`${action.kind} ${from} -> ${to}`]
-        : [`${action.kind} ${from} - ${to}`, ...partitionLines(world)];
-    }
-    case 'switch':
-      return [`switch ${action.on ? 'on' : 'off'} ${action.rule}${action.node ? ` at ${action.node}` : ''}`];
-    case 'hold':
-      return [action.held ? 'hold timers' : 'release timers'];
-    case 'again':
-      return ['reset'];
-    case 'command':
-      return protocolLines(protocol, action.command, action.to ? [action.node, action.to] : [action.node]);
-    case 'turn':
-      return action.way === ''
-        ? [`${action.node} becomes correct`]
-        : [`${action.node} becomes Byzantine and ${action.way}`, `${action.node} turns traitor`];
-    default:
-      return [];
-  }
+  return (
+    (SCRIPT_FORMS[action.kind] as ScriptForm<Action>).lines?.(action, {
+      message: message ? `${message.body.type} ${message.from} -> ${message.to}` : '',
+      isNewest: message !== undefined && onLink(world, message) === 'newest',
+      partitionLines: () => partitionLines(world),
+      commandLines: (command, nodes) => protocolLines(protocol, command, nodes),
+    }) ?? []
+  );
 }
 
 /** All two-way partitions of a small cluster. */

@@ -1,5 +1,6 @@
 /** The names that lessons use for panels and moves. Older spellings are still accepted. */
-import { type MoveKind, moveKinds, type Panel } from '../lesson.ts';
+import { type MoveKind, moveKinds } from '../language/actions.ts';
+import type { Panel } from '../lesson.ts';
 import { currentPanelName, panels, type Picture, pictures } from '../picture.ts';
 
 /** A set of ids with their spellings. */

@@ -1,8 +1,9 @@
 /** Parses a `task` block: instruction, goals and solution. */
 import { didYouMean } from '../../../engine/spelling.ts';
+import type { MoveKind } from '../language/actions.ts';
 import { type Attribute, type Attributes, listIn } from './attributes.ts';
 import { readPanels } from './heading.ts';
-import type { TaskBlock, MoveKind, Inline, ScriptLine, TaskCase, TaskClaim } from '../lesson.ts';
+import type { TaskBlock, Inline, ScriptLine, TaskCase, TaskClaim } from '../lesson.ts';
 import type { Report } from '../problem.ts';
 import type { ParseContext } from './context.ts';
 import { lineOfProse } from './inline.ts';

@@ -1,23 +1,7 @@
 /** Finds the move that a `your move` line hands to the reader. */
 import type { Action } from '../../../engine/action.ts';
 import type { Moment } from '../../../simulator/timeline/timeline.ts';
-
-const MOVES = [
-  'crash',
-  'restart',
-  'pause',
-  'resume',
-  'cut',
-  'heal',
-  'drop',
-  'fire',
-  'command',
-  'turn',
-  'tamper',
-  'forge',
-] as const;
-
-export type ScriptedMove = Extract<Action, { readonly kind: (typeof MOVES)[number] }>;
+import { SCRIPT_FORMS } from '../language/actions.ts';
 
 /** The animation of a stop waits at moment `from`, and the reader's move takes it to `to`. */
 export interface Invitation {
@@ -26,7 +10,7 @@ export interface Invitation {
   /** The same in the second run. */
   readonly beside?: { readonly from: number; readonly to: number };
   /** They are of one kind, and any of them stands for all, as in `drop all`. */
-  readonly moves: readonly ScriptedMove[];
+  readonly moves: readonly Action[];
   /** The author's words; empty for the default. */
   readonly sentence: string;
 }
@@ -37,8 +21,9 @@ export function openingMove(moments: readonly Moment[]): Pick<Invitation, 'to' |
   const own = moments.slice(
     Number(moments[0]?.action?.kind === 'heal' && moments[1]?.action?.kind === 'cut'),
   );
-  const kind = MOVES.find((one) => one === own[0]?.action?.kind);
+  const kind = own[0]?.action?.kind;
+  if (!kind || !SCRIPT_FORMS[kind].canInvite) return undefined;
   const end = own.findIndex(({ action, by }, i) => (i > 0 && by !== 'user') || action!.kind !== kind);
   const made = end < 0 ? own : own.slice(0, end);
-  return made[0] && { to: made.at(-1)!.index, moves: made.map(({ action }) => action as ScriptedMove) };
+  return made[0] && { to: made.at(-1)!.index, moves: made.map(({ action }) => action!) };
 }

@@ -10,37 +10,21 @@ import { momentFor } from '../../../simulator/drivers/paced.ts';
 import { act, latest, type Run, tick } from '../../../simulator/drivers/run.ts';
 import { createScriptDriver } from '../../../simulator/drivers/script.ts';
 import type { Branch, Moment } from '../../../simulator/timeline/timeline.ts';
+import { type MoveKind, SCRIPT_FORMS, TASK_MOVES } from '../language/actions.ts';
 import { languageOf } from '../language/script.ts';
-import type { AnyTask, MoveKind, ScriptLine } from '../lesson.ts';
+import type { AnyTask, ScriptLine } from '../lesson.ts';
 
 /** One student move. `settle` delivers all messages, including replies, or completes all rounds. */
 export type Move = Action | { readonly kind: 'settle' };
 
-export const MOVE_KINDS: Readonly<Partial<Record<Move['kind'], MoveKind>>> = {
-  deliver: 'deliver',
-  lose: 'drop',
-  drop: 'drop',
-  duplicate: 'duplicate',
-  crash: 'crash',
-  restart: 'restart',
-  fire: 'timeout',
-  command: 'tell',
-  cut: 'cut',
-  heal: 'cut',
-  turn: 'turn',
-  tamper: 'forge',
-  forge: 'forge',
-  settle: 'settle',
-  pause: 'pause',
-  resume: 'pause',
-  clock: 'clock',
-  disk: 'disk',
-  slow: 'slow',
-  switch: 'switch',
-};
+export const moveKindOf = ({ kind }: Move): MoveKind | undefined =>
+  kind === 'settle' ? kind : SCRIPT_FORMS[kind].move;
 
-/** These would open shortcuts in most tasks, so a task has to name them. */
-const NAMED_ONLY: readonly (MoveKind | undefined)[] = ['pause', 'clock', 'disk', 'slow', 'switch'];
+const SAMPLES = Object.values(TASK_MOVES).flatMap(({ sample }) => sample ?? []);
+
+/** One move of each kind that only a link's menu offers, and of each that only a node's menu offers. */
+export const LINK_MOVES = SAMPLES.filter((move) => !('node' in move));
+export const MENU_MOVES = SAMPLES.flatMap((move) => ('node' in move ? move : []));
 
 /** Whether anything happens by itself after a move. */
 export const hasFollowUp = ({ routine, sequel }: Pick<AnyTask, 'routine' | 'sequel'>): boolean =>
@@ -54,8 +38,8 @@ export function allows(
 ): boolean {
   const { only, targets } = task;
   if (move.kind === 'settle' && hasFollowUp(task)) return false;
-  const kind = MOVE_KINDS[move.kind];
-  if (kind === undefined || !only) return kind !== undefined && !NAMED_ONLY.includes(kind);
+  const kind = moveKindOf(move);
+  if (kind === undefined || !only) return kind !== undefined && !TASK_MOVES[kind].isNamedOnly;
   const isTarget = (name: string): boolean =>
     !('node' in move) ||
     [name, ''].includes(move.node ?? '') ||

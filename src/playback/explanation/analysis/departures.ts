@@ -9,16 +9,9 @@ import { type NodeId, nodeOf, type World } from '../../../engine/world.ts';
 import type { Omission } from '../../../simulator/drivers/replay-without.ts';
 import type { Moment } from '../../../simulator/timeline/timeline.ts';
 import { liarIn } from '../../../engine/faulty.ts';
+import { explained, type NamedDeparture } from '../actions.ts';
 
-export type FaultKind = 'lie' | 'tamper' | 'crash' | 'disk' | 'clock' | 'pause' | 'fire' | 'loss' | 'delay';
-
-export interface Departure extends Omission {
-  readonly kind: FaultKind | 'weakening';
-  /** The node, switch or option. Empty for a fault of the network. */
-  readonly id: string;
-}
-
-type Named = Pick<Departure, 'kind' | 'id'>;
+export interface Departure extends Omission, NamedDeparture {}
 
 /** The user's actions with no event between them and the one at `index`. */
 function actionsAround({ branch: { moments } }: Run, index: number): readonly Moment[] {
@@ -28,53 +21,22 @@ function actionsAround({ branch: { moments } }: Run, index: number): readonly Mo
   return moments.slice(first, last + 1);
 }
 
-function departureAt(run: Run, { action, message, by, index }: Moment): Named | false {
+function departureAt(run: Run, { action, message, by, index }: Moment): NamedDeparture | false | undefined {
   if (by !== 'user' || !action) return false;
   const { protocol, branch } = run;
   const { inRounds = false } = protocol;
   const before = branch.moments[index - 1]!.world;
   const { options } = before.setup;
-  const also = (kind: 'fire' | 'crash', node: NodeId): boolean =>
-    actionsAround(run, index).some(({ action: other }) => other?.kind === kind && other.node === node);
-  const isTimed = inRounds || Number(options.lease) > 0 || Object.values(options).includes('lease');
-  const loss = teachingOf(protocol).assumes !== undefined && ({ kind: 'loss', id: '' } as const);
-  const delay = inRounds && ({ kind: 'delay', id: '' } as const);
-  switch (action.kind) {
-    case 'switch':
-      return !action.on && { kind: 'weakening', id: action.rule };
-    case 'turn':
-    case 'forge':
-      return { kind: 'lie', id: action.node };
-    case 'tamper':
-      return { kind: message!.from in before.byzantine ? 'lie' : 'tamper', id: message!.from };
-    case 'disk':
-      return !action.syncs && { kind: 'disk', id: action.node };
-    case 'crash':
-      return inRounds && { kind: 'crash', id: action.node };
-    case 'clock':
-    case 'pause':
-      return isTimed && { kind: action.kind, id: action.node };
-    case 'fire': {
-      // A script ends a round at all nodes together.
-      const isInStep =
-        inRounds && before.nodes.every(({ id, timers }) => !timers[action.timer] || also('fire', id));
-      return isTimed && !isInStep && { kind: 'fire', id: action.node };
-    }
-    case 'drop': {
-      const { from: id } = message!;
-      // A node that crashes in the middle of a broadcast reaches only some of the others.
-      return inRounds && (!nodeOf(before, id).up || also('crash', id)) ? { kind: 'crash', id } : loss;
-    }
-    case 'cut':
-      return loss;
-    case 'delay':
-    case 'slow':
-      return delay;
-    case 'network':
-      return action.loss ? loss : (action.latencyMax ?? 0) > before.network.latencyMax && delay;
-    default:
-      return false;
-  }
+  return explained(action).departure?.(action, {
+    before,
+    message,
+    inRounds,
+    isTimed: inRounds || Number(options.lease) > 0 || Object.values(options).includes('lease'),
+    loss: teachingOf(protocol).assumes !== undefined && { kind: 'loss', id: '' },
+    delay: inRounds && { kind: 'delay', id: '' },
+    also: (kind, node) =>
+      actionsAround(run, index).some(({ action: other }) => other?.kind === kind && other.node === node),
+  });
 }
 
 /** The departures that are in effect when a run begins, because they are part of its setup or outlast a reset. */
@@ -133,5 +95,5 @@ export function departuresIn(run: Run, past: readonly Moment[]): readonly Depart
 }
 
 /** Whether the bound that the figure shows counts this fault. Only a bound on traitors counts lies and lost messages. */
-export const isBounded = (protocol: Protocol, { kind }: Named): boolean =>
+export const isBounded = (protocol: Protocol, { kind }: NamedDeparture): boolean =>
   kind === 'crash' || (teachingOf(protocol).hasTraitors === true && (kind === 'lie' || kind === 'loss'));

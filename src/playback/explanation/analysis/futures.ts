@@ -3,7 +3,7 @@
  * in what follows from the action.
  */
 import { act, forkRun, latest, type Run, type Workload } from '../../../simulator/drivers/run.ts';
-import type { Action } from '../../../engine/action.ts';
+import { hasRole } from '../../../engine/action.ts';
 import { isSameValue } from '../../../engine/facts.ts';
 import type { NodeId } from '../../../engine/world.ts';
 import type { Branch, Moment } from '../../../simulator/timeline/timeline.ts';
@@ -41,21 +41,19 @@ export interface Futures {
   readonly baseline: () => Future | undefined;
 }
 
-const REPAIRS: readonly Action['kind'][] = ['restart', 'resume', 'heal'];
-/** These take a step of the run, instead of changing its conditions. */
-const STEPS: readonly Action['kind'][] = ['deliver', 'lose', 'fire', 'command', 'again', 'given', 'wait'];
+export const isRepair = ({ action }: Moment): boolean => hasRole(action!, 'repair');
 
-export const isRepair = ({ action }: Moment): boolean => REPAIRS.includes(action!.kind);
+/** Whether it takes a step of the run, instead of changing its conditions. */
+const isStep = ({ action }: Moment): boolean => hasRole(action!, 'step', 'control');
 
 /** Faults with no event between them are one action, and so are repairs. */
 export function actionsEndingAt({ moments }: Branch, start: number, last: Moment): readonly Moment[] {
   const actions = [last];
-  if (STEPS.includes(last.action!.kind)) return actions;
+  if (isStep(last)) return actions;
   for (let index = last.index - 1; index > start; index--) {
     const moment = moments[index]!;
     if (moment.action!.kind === 'hold') continue;
-    if (moment.by !== 'user' || STEPS.includes(moment.action!.kind) || isRepair(moment) !== isRepair(last))
-      break;
+    if (moment.by !== 'user' || isStep(moment) || isRepair(moment) !== isRepair(last)) break;
     actions.unshift(moment);
   }
   return actions;

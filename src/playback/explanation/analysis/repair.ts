@@ -3,9 +3,10 @@ import type { Blockage } from '../../../simulator/checker/quorums/blockage.ts';
 import { reachesIn, isStranded } from '../../../simulator/checker/quorums/reach.ts';
 import { act, forkRun, latest, type Run } from '../../../simulator/drivers/run.ts';
 import type { Action } from '../../../engine/action.ts';
-import { clockRateOf, isActive, isPaused } from '../../../engine/node-faults.ts';
+import { isActive } from '../../../engine/node-faults.ts';
 import { type NodeId, nodeOf, type World } from '../../../engine/world.ts';
 import { decidesOnce } from '../../lab/workload.ts';
+import { remediesAt } from '../actions.ts';
 import { isUnused } from '../display-text.ts';
 import { type Forecast, forecastOf, probed, probesOf, waitingIn } from './forecast.ts';
 import { lastingBlockage } from './blockage.ts';
@@ -49,14 +50,8 @@ function remediesIn(
     (a, b) =>
       Number(a.id in byzantine) - Number(b.id in byzantine) ||
       Number(b.id === recent) - Number(a.id === recent),
-  )) {
-    const { id: node } = one;
-    remedies.push(
-      !one.up && { kind: 'restart', node },
-      isPaused(one) && { kind: 'resume', node },
-      clockRateOf(one) !== 1 && { kind: 'clock', node, rate: 1 },
-    );
-  }
+  ))
+    remedies.push(...remediesAt(one));
   for (const liar of nodes.filter(({ id }) => id in byzantine)) {
     const remedy: Action = { kind: 'turn', node: liar.id, way: '' };
     // Any change may get past a liar by luck. A silent node is only one voter less.

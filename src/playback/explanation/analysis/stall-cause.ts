@@ -1,4 +1,5 @@
 /** Compares a stall with the run without the action, to tell what may be given as its reason. */
+import { traitsOf } from '../../../engine/action.ts';
 import type { Blockage } from '../../../simulator/checker/quorums/blockage.ts';
 import { absentees, lacksQuorum } from '../../../simulator/checker/quorums/reach.ts';
 import { latest } from '../../../simulator/drivers/run.ts';
@@ -6,8 +7,6 @@ import { decidesOnce } from '../../lab/workload.ts';
 import { hasDecided } from './decided.ts';
 import type { Forecast } from './forecast.ts';
 import { type Futures, isRepair, lastOf } from './futures.ts';
-
-const TIMING: readonly string[] = ['slow', 'network', 'clock'];
 
 export function isStalled(forecast: Forecast): boolean {
   const { run, isLive } = forecast;
@@ -42,7 +41,7 @@ export function testedBlockage(
   if (!('node' in blockage) || blockage.absent.length === 0 || actions.some(isRepair)) return blockage;
   const { node, absent } = blockage;
   const isCounted = blockage.kind === 'no quorum' || 'needed' in blockage || 'isStranded' in blockage;
-  const isTiming = actions.length > 0 && actions.every(({ action }) => TIMING.includes(action!.kind));
+  const isTiming = actions.length > 0 && actions.every(({ action }) => traitsOf(action!).changesTiming);
   if (!isAnyway) return isTiming && !isCounted ? undefined : blockage;
   const earlier = absentees(
     actual.forecast.run.protocol,

@@ -2,8 +2,9 @@
 import { teachingOf } from '../../../engine/teaching.ts';
 import { labelsFor } from '../../../engine/weakenings.ts';
 import { listInWords, plural } from '../../../engine/words.ts';
+import { blameOf, type FaultKind } from '../actions.ts';
 import { blameFor } from '../analysis/blame.ts';
-import { type Departure, type FaultKind, isBounded } from '../analysis/departures.ts';
+import { type Departure, isBounded } from '../analysis/departures.ts';
 import { shownBound } from '../display-text.ts';
 import { present, weakeningInWords } from '../phrases.ts';
 import { claimKind, type RunContext } from './claim.ts';
@@ -19,51 +20,25 @@ function exceededBound({ protocol, moment, world }: RunContext): string | undefi
   return bound?.holds === false ? bound.says : undefined;
 }
 
-function faultsInWords({ protocol }: RunContext, kind: FaultKind, ids: readonly string[]): string {
-  const [nodes, s] = [listInWords(ids.toSorted()), ids.length > 1 ? 's' : ''];
-  return {
-    lie: teachingOf(protocol).hasTraitors ? `the traitor${s} ${nodes}` : `the Byzantine behavior of ${nodes}`,
-    tamper: `the tampering with messages of ${nodes}`,
-    crash: `the crash${s && 'es'} of ${nodes}`,
-    disk: `the missing fsync at ${nodes}`,
-    clock: `the drifting clock${s} of ${nodes}`,
-    pause: `the pause of ${nodes}`,
-    fire: `the early timeout${s} of ${nodes}`,
-    loss: 'message loss',
-    delay: 'message delay',
-  }[kind];
-}
+const faultsInWords = ({ protocol }: RunContext, kind: FaultKind, ids: readonly string[]): string =>
+  blameOf(kind).cause(listInWords(ids.toSorted()), ids.length > 1 ? 's' : '', protocol);
 
 /** What the protocol assumes instead of these faults. */
 function assumptionOf(context: RunContext, faults: readonly Departure[], liars: number): string | undefined {
   const { protocol, world } = context;
   const { assumes, hasTraitors } = teachingOf(protocol);
   const tolerated = protocol.tolerates?.(world.setup);
-  switch (faults.find((one) => !isBounded(protocol, one))?.kind) {
-    case undefined: {
-      if (idsOf(faults, 'loss').length > 0 && (faults.length === 1 || !exceededBound(context)))
-        return assumes;
-      const isSilence = hasTraitors && faults.some(({ kind }) => kind !== 'lie');
-      return present(
-        isSilence && 'A missing message can mislead just like a lie.',
-        exceededBound(context),
-      ).join(' ');
-    }
-    case 'lie':
-      return tolerated === undefined
-        ? (exceededBound(context) ?? 'The protocol assumes that nodes may stop but never lie.')
-        : `This cluster tolerates ${tolerated === 0 ? 'no Byzantine replica' : plural(tolerated, 'Byzantine replica')}, and the run has ${liars}.`;
-    case 'tamper':
-      return 'The protocol assumes that the network does not alter messages.';
-    case 'disk':
-      return 'The protocol assumes that whatever a node has acknowledged survives a crash.';
-    case 'loss':
-      return assumes;
-    case 'delay':
-      return 'The algorithm assumes that every message arrives within its round.';
-    default:
-      return `${protocol.inRounds ? 'Synchronous rounds assume' : 'A lease assumes'} that all clocks run at about the same rate.`;
-  }
+  const kind = faults.find((one) => !isBounded(protocol, one))?.kind;
+  if (kind === 'lie')
+    return tolerated === undefined
+      ? (exceededBound(context) ?? 'The protocol assumes that nodes may stop but never lie.')
+      : `This cluster tolerates ${tolerated === 0 ? 'no Byzantine replica' : plural(tolerated, 'Byzantine replica')}, and the run has ${liars}.`;
+  if (kind) return kind === 'weakening' ? undefined : blameOf(kind).assumption?.(protocol);
+  if (idsOf(faults, 'loss').length > 0 && (faults.length === 1 || !exceededBound(context))) return assumes;
+  const isSilence = hasTraitors && faults.some((one) => one.kind !== 'lie');
+  return present(isSilence && 'A missing message can mislead just like a lie.', exceededBound(context)).join(
+    ' ',
+  );
 }
 
 /** Unless a replay has shown a cause, it only says how the run departs from the protocol. */

@@ -2,6 +2,7 @@
 import { latest, type Run } from '../../../simulator/drivers/run.ts';
 import { entryAt, isSameValue } from '../../../engine/facts.ts';
 import { isActive } from '../../../engine/node-faults.ts';
+import { actionsInWords } from '../actions.ts';
 import { entryText } from '../display-text.ts';
 import { listInWords, plural, withVerb } from '../../../engine/words.ts';
 import { type Node, type NodeId, nodeOf } from '../../../engine/world.ts';
@@ -21,7 +22,6 @@ import { type Forecast } from '../analysis/forecast.ts';
 import type { Futures } from '../analysis/futures.ts';
 import type { Value } from '../../../engine/declarations.ts';
 import { heldAt, isReplicaResult, type Result } from '../analysis/results.ts';
-import { actionsInWords } from '../phrases.ts';
 import { type Claim, claimKind, type RunContext } from './claim.ts';
 import { resultInWords, storedText, valueText } from './result-text.ts';
 

@@ -2,12 +2,13 @@
 import { type CommittedLog, entryAt, isSameEntry, keepsLogs, type LogFacts } from '../../../engine/facts.ts';
 import type { Violation } from '../../../engine/property.ts';
 import { nodeOf } from '../../../engine/world.ts';
+import { actionsInWords } from '../actions.ts';
 import type { Forecast } from '../analysis/forecast.ts';
 import { worstOf } from '../analysis/guarantees.ts';
 import { committedText, committedWord } from '../display-text.ts';
 import { latest } from '../../../simulator/drivers/run.ts';
 import type { Futures } from '../analysis/futures.ts';
-import { actionsInWords, asSentence } from '../phrases.ts';
+import { asSentence } from '../phrases.ts';
 import { claimKind, type RunContext } from './claim.ts';
 
 export interface Violated {

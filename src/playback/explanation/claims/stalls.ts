@@ -16,13 +16,14 @@ import { listInWords, pluralOf, withVerb } from '../../../engine/words.ts';
 import { isCut, indexOf, type Node, type NodeId, nodeOf } from '../../../engine/world.ts';
 
 import { decidesOnce } from '../../lab/workload.ts';
+import { actionsInWords } from '../actions.ts';
 import { stallingOptions } from '../analysis/control-run.ts';
 import { awaitsOrders, hasDecided, undecidedIn } from '../analysis/decided.ts';
 import { type Forecast, waitingIn } from '../analysis/forecast.ts';
 import { isGuaranteed, pastOf, targetsOf } from '../analysis/guarantees.ts';
 import type { Repair } from '../analysis/repair.ts';
 import { isDrawn, isUnused } from '../display-text.ts';
-import { actionsInWords, capitalized, repliesInWords } from '../phrases.ts';
+import { capitalized, repliesInWords } from '../phrases.ts';
 import { claimKind, type RunContext } from './claim.ts';
 
 export interface Stalled {

@@ -1,5 +1,5 @@
 /** Explains a lie that fails: who was told what, and why the stories cannot both win. */
-import type { Action } from '../../../engine/action.ts';
+import { hasRole } from '../../../engine/action.ts';
 import type { NodeId } from '../../../engine/world.ts';
 import type { Moment } from '../../../simulator/timeline/timeline.ts';
 import { type Account, accountsIn, isContradictedAfter } from '../analysis/equivocation.ts';
@@ -20,8 +20,6 @@ import { bound } from '../claims/tolerance.ts';
 import { messagesAt, pictureOf } from '../evidence-picture.ts';
 import type { Outline } from '../explanation.ts';
 import { present } from '../phrases.ts';
-
-const LIES: readonly Action['kind'][] = ['turn', 'tamper', 'forge'];
 
 const authorOf = ({ action, message }: Moment): NodeId | undefined =>
   'node' in action! ? action.node : message?.from;
@@ -95,7 +93,7 @@ function omission(end: RunContext, futures: Futures, lie: Account): Outline | un
 /** Undefined unless the lie is the user's, or else the script's and the user has done nothing. */
 export function lieOutcome(end: RunContext, futures: Futures): Outline | undefined {
   const { actions, fork } = futures;
-  if (!actions.every(({ action }) => LIES.includes(action!.kind))) return undefined;
+  if (!actions.every(({ action }) => hasRole(action!, 'lie'))) return undefined;
   const accounts = accountsIn(end).filter(
     (one) => toldBy(one) > fork.index && (actions.length === 0 || actions.map(authorOf).includes(one.liar)),
   );

@@ -1,12 +1,12 @@
 /** Says who belongs to which configuration. The logs draw the sets; on the ring there is no room for more lines. */
 import type { Membership } from '../../../engine/view-model.ts';
 import { type NodeId, nodeOf, type World } from '../../../engine/world.ts';
+import { shortFaultLabel } from '../../narration/action.ts';
 import type { PartFootprints } from '../../shared/arrows/arrangement.ts';
 import type { FontSizes } from '../../shared/drawing/font-sizes.ts';
 import { textWidth, wrappedText } from '../../shared/drawing/text-width.ts';
 import type { Disc, Point } from '../../shared/drawing/geometry.ts';
 import { shortened } from '../../shared/labels/abbreviate.ts';
-import { shortFaultLabel } from '../../shared/labels/fault-labels.ts';
 import { othersInWords, setsInWords } from '../../shared/labels/membership.ts';
 import type { NetworkLayout } from './layout.ts';
 

@@ -2,7 +2,6 @@
 import { unsyncedFields } from '../../../engine/disk.ts';
 import { entryAt, isSameEntry } from '../../../engine/facts.ts';
 import { isPaused, timerTime } from '../../../engine/node-faults.ts';
-import { faultLabels } from '../../shared/labels/fault-labels.ts';
 import {
   displayName,
   type MessageDisplay,
@@ -12,6 +11,7 @@ import {
 } from '../../../engine/view-model.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
 import { isCut, type Message, type Node, type World } from '../../../engine/world.ts';
+import { faultLabels } from '../../narration/action.ts';
 import { type Hue, hueOfEpoch, hueOfTone } from '../../shared/drawing/epoch.ts';
 import type { Selection } from '../../shared/input/selection.ts';
 import { statusLine } from '../../shared/labels/status-line.ts';

@@ -1,7 +1,7 @@
 /** What a screen reader says about a node and a message, in the labels of every picture and in its description. */
 import type { MessageDisplay, NodeDisplay } from '../../../engine/view-model.ts';
 import type { Node, World } from '../../../engine/world.ts';
-import { faultLabels } from './fault-labels.ts';
+import { faultLabels } from '../../narration/action.ts';
 import { statusLine } from './status-line.ts';
 
 const textsOf = (values: readonly { readonly text: string }[]): string =>

@@ -3,8 +3,8 @@ import type { ReactElement } from 'react';
 import type { World } from '../../../../engine/world.ts';
 import type { Repairs } from '../../../../protocols/kit/states/ask.ts';
 import { crashedNodes, describeAs, hasCuts } from '../../../../protocols/kit/states/faults.ts';
+import { faultLabels } from '../../../../views/narration/action.ts';
 import { Switch } from '../../../../views/ui/Switch.tsx';
-import { faultLabels } from '../../../../views/shared/labels/fault-labels.ts';
 
 interface RepairSwitchesProps {
   readonly world: World;

@@ -1,6 +1,6 @@
 /** Asks a protocol's questions about one moment of a run. */
 import type { Run } from '../../../../simulator/drivers/run.ts';
-import type { Action } from '../../../../engine/action.ts';
+import { type Action, hasRole } from '../../../../engine/action.ts';
 import { askAbout, NO_REPAIRS, type Repairs } from '../../../../protocols/kit/states/ask.ts';
 import type { StateQuestion, StateModel } from '../../../../protocols/kit/states/model.ts';
 
@@ -12,9 +12,8 @@ export function questionsAt(
   repairs: Repairs = NO_REPAIRS,
 ): readonly StateQuestion[] | string {
   const past = branch.moments.slice(0, index + 1);
-  const includes = (...kinds: readonly Action['kind'][]): boolean =>
-    past.some(({ action }) => action && kinds.includes(action.kind));
-  if (includes('switch', 'turn', 'tamper', 'forge'))
+  const includes = (kind: Action['kind']): boolean => past.some(({ action }) => action?.kind === kind);
+  if (includes('switch') || past.some(({ action }) => action && hasRole(action, 'lie')))
     return 'Questions cover runs in which every rule is on and no node is Byzantine. Use the model checker for this run.';
   const { world, history } = past[index]!;
   return askAbout(model, { protocol, world, history: includes('given') ? undefined : history }, repairs);

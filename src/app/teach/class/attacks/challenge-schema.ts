@@ -1,6 +1,7 @@
 /** A challenge as a room may carry it. A phone cannot tell who opened it, so its text has no links or images. */
 import * as v from 'valibot';
-import { type ChallengeBlock, type Inline, moveKinds } from '../../../../course/lesson/lesson.ts';
+import { moveKinds } from '../../../../course/lesson/language/actions.ts';
+import type { ChallengeBlock, Inline } from '../../../../course/lesson/lesson.ts';
 import { pictures } from '../../../../course/lesson/picture.ts';
 import { short, upTo } from '../../../../playback/player/validation.ts';
 import { list, panel } from '../../../../playback/voting/messages.ts';

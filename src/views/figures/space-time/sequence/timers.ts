@@ -1,4 +1,5 @@
 /** Timers as bars on the lifelines. Their lengths matter, so the diagram is then scaled by time instead of causal order. */
+import { traitsOf } from '../../../../engine/action.ts';
 import { timerTime } from '../../../../engine/node-faults.ts';
 import type { Protocol } from '../../../../engine/protocol.ts';
 import { type NodeId, nodeOf, type Timer } from '../../../../engine/world.ts';
@@ -39,8 +40,6 @@ export interface LifelineBar extends Span {
 }
 
 const TONES = ['accent', 'teal', 'olive', 'indigo'] as const;
-/** These move a timer's deadline without restarting it. */
-const SHIFTS: readonly unknown[] = ['hold', 'clock', 'pause', 'resume'];
 
 /** The latest run of each of the subject's timers, as of moment `index`. */
 export function timerSpans(
@@ -61,7 +60,7 @@ export function timerSpans(
     if (last < start) return [];
     const isContinued = (at: number): boolean =>
       timerAt(at - 1) !== undefined &&
-      (timerAt(at - 1)!.dueAt === timerAt(at)!.dueAt || SHIFTS.includes(moments[at]!.action?.kind));
+      (timerAt(at - 1)!.dueAt === timerAt(at)!.dueAt || traitsOf(moments[at]!.action!).shiftsTimers === true);
     let first = last;
     while (first > start && isContinued(first)) first--;
     const { world } = moments[last]!;

@@ -1,5 +1,5 @@
 /** Reads a stretch of a branch into arrows, marks and intervals, each with its place in causal order. */
-import type { Action } from '../../../../engine/action.ts';
+import { type Action, hasRole } from '../../../../engine/action.ts';
 import type { Facts } from '../../../../engine/facts.ts';
 import { KEY_EVENT_CATEGORIES } from '../../../../engine/key-event.ts';
 import {
@@ -13,8 +13,8 @@ import {
 import { isPaused } from '../../../../engine/node-faults.ts';
 import { findInFlight, type Message, type NodeId, slownessOf, type World } from '../../../../engine/world.ts';
 import { type Branch, eventAt, type Moment } from '../../../../simulator/timeline/timeline.ts';
+import { lifelineLabel } from '../../../narration/action.ts';
 import { type Hue, hueOfEpoch } from '../../../shared/drawing/epoch.ts';
-import { clockLabel, NO_FSYNC } from '../../../shared/labels/fault-labels.ts';
 import { endOf, type MessageEnd, sentBetween } from '../../../../simulator/timeline/messages.ts';
 import { epochLed, hasCuts } from '../events.ts';
 import { clockInWords } from '../../../shared/labels/status-line.ts';
@@ -157,18 +157,12 @@ export class Trace {
       case 'turn':
         return this.readAction(action, moment, before, sent);
       case 'pause':
+        return this.readFault(action.node, 'pause', lifelineLabel(action), world);
       case 'resume':
-        return this.readFault(action.node, action.kind, action.kind, world);
-      case 'clock':
-        return this.readFault(
-          action.node,
-          'fault',
-          action.rate === 1 ? 'exact clock' : clockLabel(action.rate),
-          world,
-        );
-      case 'disk':
-        return this.readFault(action.node, 'fault', action.syncs ? 'fsync' : NO_FSYNC, world);
+        return this.readFault(action.node, 'resume', 'resume', world);
       default:
+        if (hasRole(action, 'fault') && 'node' in action)
+          this.readFault(action.node, 'fault', lifelineLabel(action), world);
     }
   }
 

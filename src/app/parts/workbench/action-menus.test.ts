@@ -3,7 +3,7 @@ import { act, latest } from '../../../simulator/drivers/run.ts';
 import { openRun } from '../../../playback/lab/open-run.ts';
 import { writeModel } from '../../../simulator/checker/models.ts';
 import { allProtocols } from '../../../protocols/index.ts';
-import { finerFaultsIn } from './finer-faults.ts';
+import { finerFaultsIn } from './action-menus.ts';
 
 it('lists every fault that has no slider, and each remedy ends its own fault and no other', async () => {
   const raft = (await allProtocols()).raft!;
