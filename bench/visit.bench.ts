@@ -1,6 +1,6 @@
 /**
  * A first visit to a lesson from a slow phone: when the lesson can be used, and what is downloaded until the site works
- * offline. `PARLEY_SITE` names another built site to measure instead of `dist`.
+ * offline. With another built site in `PARLEY_BASELINE`, visits alternate between the two. `PARLEY_LESSON` names another lesson.
  */
 import { readFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
@@ -12,8 +12,8 @@ import { extname, filesBelow, join } from '../src/node/files/paths.ts';
 import { findChromium } from '../tools/browser/chromium.mjs';
 import { median, report } from './measure.ts';
 
-const SITE = process.env.PARLEY_SITE ?? 'dist';
-const LESSON = 'raft-one-leader';
+const BASELINE = process.env.PARLEY_BASELINE;
+const LESSON = process.env.PARLEY_LESSON ?? 'raft-one-leader';
 const RUNS = 5;
 
 /** Lighthouse's mobile profile. The server imposes the network's part, so that it holds for the service worker too. */
@@ -31,7 +31,12 @@ const TYPES: Readonly<Record<string, string>> = {
   '.svg': 'image/svg+xml',
 };
 
-const files = new Map(filesBelow(SITE).map((name) => [`/${name}`, gzipSync(readFileSync(join(SITE, name)))]));
+const zipped = (site: string): ReadonlyMap<string, Buffer> =>
+  new Map(filesBelow(site).map((name) => [`/${name}`, gzipSync(readFileSync(join(site, name)))]));
+
+const ours = zipped('dist');
+const sites = BASELINE === undefined ? [ours] : [zipped(BASELINE), ours];
+let files = ours;
 
 const wait = (ms: number): Promise<void> => new Promise((done) => setTimeout(done, ms));
 
@@ -78,34 +83,43 @@ const when = async (page: Page, moment: () => number, polling: number): Promise<
 
 const browser = await chromium.launch({ executablePath: findChromium(), args: ['--disable-gpu'] });
 try {
-  const visits = [];
+  const visits = sites.map((): (typeof sent & { ms: number })[] => []);
   let whole = { ...sent, ms: 0 };
-  for (let run = 1; run <= RUNS; run++) {
-    const page = await browser.newPage({
-      viewport: { width: 390, height: 844 },
-      isMobile: true,
-      hasTouch: true,
-    });
-    const session = await page.context().newCDPSession(page);
-    await session.send('Emulation.setCPUThrottlingRate', { rate: SLOWER });
-    sent = { bytes: 0, requests: 0 };
-    await page.goto(address, { waitUntil: 'commit' });
-    const ms = await when(page, usable, 50);
-    visits.push({ ...sent, ms });
-    if (run === RUNS) {
-      // Throttling keeps a core busy, and the rest only waits for the network.
-      await session.send('Emulation.setCPUThrottlingRate', { rate: 1 });
-      const readyMs = await when(page, stored, 500);
-      whole = { ...sent, ms: readyMs };
+  for (let run = 1; run <= RUNS; run++)
+    for (const [side, site] of sites.entries()) {
+      files = site;
+      const page = await browser.newPage({
+        viewport: { width: 390, height: 844 },
+        isMobile: true,
+        hasTouch: true,
+      });
+      const session = await page.context().newCDPSession(page);
+      await session.send('Emulation.setCPUThrottlingRate', { rate: SLOWER });
+      sent = { bytes: 0, requests: 0 };
+      await page.goto(address, { waitUntil: 'commit' });
+      const ms = await when(page, usable, 50);
+      visits[side]!.push({ ...sent, ms });
+      if (run === RUNS && site === ours) {
+        // Throttling keeps a core busy, and the rest only waits for the network.
+        await session.send('Emulation.setCPUThrottlingRate', { rate: 1 });
+        const readyMs = await when(page, stored, 500);
+        whole = { ...sent, ms: readyMs };
+      }
+      await page.close();
+      // What the closed page had asked for must not delay the next one.
+      await wait(linkFreeAt - performance.now() + ROUND_TRIP_MS);
     }
-    await page.close();
-  }
-  const seconds = visits.map(({ ms }) => ms / 1000);
   report([
-    { figure: `Until the lesson is usable, median of ${RUNS}`, ours: median(seconds), unit: 's' },
-    { figure: '  fastest', ours: Math.min(...seconds), unit: 's' },
-    { figure: '  downloaded', ours: median(visits.map(({ bytes }) => bytes)) / 1000, unit: 'kB' },
-    { figure: '  requests', ours: median(visits.map(({ requests }) => requests)), unit: '' },
+    ...visits.flatMap((own, side) => {
+      const seconds = own.map(({ ms }) => ms / 1000);
+      const name = sites[side] === ours ? 'Until the lesson is usable' : 'The same on the baseline';
+      return [
+        { figure: `${name}, median of ${RUNS}`, ours: median(seconds), unit: 's' },
+        { figure: '  fastest', ours: Math.min(...seconds), unit: 's' },
+        { figure: '  downloaded', ours: median(own.map(({ bytes }) => bytes)) / 1000, unit: 'kB' },
+        { figure: '  requests', ours: median(own.map(({ requests }) => requests)), unit: '' },
+      ];
+    }),
     { figure: 'Until the site works offline', ours: whole.ms / 1000, unit: 's' },
     { figure: '  downloaded', ours: whole.bytes / 1e6, unit: 'MB', target: { is: 'at most', number: 4 } },
     { figure: '  requests', ours: whole.requests, unit: '' },
