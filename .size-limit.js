@@ -2,14 +2,13 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 
 /**
- * The scripts needed to open a lesson, according to Vite's manifest: the entry, the lesson page,
+ * The scripts needed to open a lesson, according to Vite's manifest: the entry, which has the lesson page,
  * the protocol, its figure, and their static imports.
  */
-const lessonPage = /^src\/app\/learn\/lesson\/LessonPage\.tsx$/;
 // A protocol's teaching loads after the lesson has started.
 const protocol = /^src\/protocols\/([^/]+)\/(?!teaching\.ts)[^/]+\.ts$/;
 
-/** @typedef {{ file: string, isDynamicEntry?: boolean, imports?: string[] }} Chunk */
+/** @typedef {{ file: string, name?: string, imports?: string[] }} Chunk */
 
 /** @returns {Record<string, Chunk>} */
 function readManifest() {
@@ -27,10 +26,10 @@ function figuresOf(played) {
   const figure = [played, ...others.filter((file) => file.endsWith('.ts') && !manifest[file])]
     .map((file) => /\bscenery: '([\w-]+)'/.exec(readFileSync(file, 'utf8'))?.[1])
     .find(Boolean);
-  return figure ? [figure] : ['network', 'network/logs'];
+  return figure ? [figure] : ['ring', 'logs'];
 }
 
-/** @param {string} played the protocol's manifest key @param {string} figure its figure's key */
+/** @param {string} played the protocol's manifest key @param {string} figure a scenery, or the name of a chunk */
 function initialScripts(played, figure) {
   /** @type {Set<string>} */
   const files = new Set();
@@ -41,16 +40,11 @@ function initialScripts(played, figure) {
     files.add(`dist/${chunk.file}`);
     chunk.imports?.forEach(add);
   };
-  for (const [name, chunk] of Object.entries(manifest)) {
-    if (
-      name === 'index.html' ||
-      (chunk.isDynamicEntry && lessonPage.test(name)) ||
-      name === played ||
-      name === figure
-    )
-      add(name);
-  }
-  if (!manifest[figure]) throw new Error(`the manifest has no ${figure}`);
+  const picture = Object.keys(manifest).find(
+    (key) => key === `src/views/figures/${figure}/View.tsx` || manifest[key]?.name === figure,
+  );
+  if (!picture) throw new Error(`the manifest has no ${figure}`);
+  ['index.html', played, picture].forEach(add);
   return [...files].filter((file) => file.endsWith('.js'));
 }
 
@@ -64,7 +58,7 @@ export default Object.keys(manifest)
     figuresOf(name).map((figure) => ({
       name,
       figure,
-      path: initialScripts(name, `src/views/figures/${figure}/View.tsx`),
+      path: initialScripts(name, figure),
     })),
   )
   .sort((a, b) => sizeOf(b.path) - sizeOf(a.path))

@@ -1,97 +1,95 @@
 /**
- * Groups modules into chunks. By default, shared code is split into about thirty small files that compress
- * poorly; merged, they are 11 kB smaller (gzip).
+ * Groups modules into chunks: one for every page of the course, and one for each protocol and picture. By default, shared
+ * code is split into many small files, which compress poorly and exceed the number of files that some hosts allow.
  */
-import type { Plugin } from 'vite';
+import type { Plugin, Rolldown } from 'vite';
 import manifest from '../../package.json' with { type: 'json' };
 import { pathOfUrl } from '../../src/node/files/paths.ts';
 import { reachable } from './module-graph.ts';
+import { CLASS_CODE } from './offline.ts';
 import { isWorkerEntry, modulesOfWorkers } from './shared-workers.ts';
 
-/** What a lesson needs, whatever its protocol: the engine, timeline, players and workbench. */
-const WORKBENCH = new RegExp(
-  [
-    '/src/(engine|simulator/timeline)/(?!evidence|waits|highlights|faulty)',
-    '/src/simulator/drivers/(run|replay|setup|script)\\.ts',
-    '/src/playback/player/(player|clock|cursor|transport|navigation|branching)\\.ts',
-    // Small helpers that nearly all protocols use.
-    '/src/protocols/kit/(protocol|rule-text|phrases|judging|decided|scenarios|field|client-view-model|reads|members|replicas|options|replica-view-model|client-facts|message-display|fact-claims|client-kinds|leader-phrases|half-quorum)\\.ts',
-    // Helpers that only panels use are left to load with the panels.
-    '/src/views/shared/(drawing|motion|input|subject|labels)/(?!membership|operation-words|abbreviate|complete-view-model|latest-votes|glide|entrance|kept-messages|Symbols)[\\w-]+\\.ts',
-    // Every figure draws messages and nodes.
-    '/src/views/shared/(arrows/(Messages|useArrangement|annotations)|partition/cuts|node/(appearance|NodeMark))\\.ts',
-    // The ring and the logs share these, and most lessons begin with one of the two.
-    '/src/views/(figures/network/(NetworkNode|node-shape)|shared/value/entries)\\.ts',
-    '/src/views/ui/(Button|Kbd|Tooltip|icons|clamp|placing|Dialog|Moving|lazy)\\.',
-    '/src/app/parts/workbench/(Figure|Workbench|RunFigure|figure-view|partition|lazy-parts|lazy-figure-parts)\\.',
-    '/src/app/(shell/(Header|keyboard)|parts/controls/(usePage|shortcuts|LessonMenuItems)|parts/dialogs/PageDialogs|parts/course/progress)\\.',
-    '/src/stored/links/open-lesson\\.ts',
-    '/src/course/lesson/(lesson|stops|playback/setup|playback/playback|problem)\\.ts',
-    '/src/playback/player/lesson-player\\.ts',
-    '/src/app/parts/stop/(LessonColumn|ProseView|audience)\\.',
-    // Every page loads these as well, and one large file compresses better than two.
-    '/src/protocols/index\\.ts',
-    '/src/app/(root/App|shell/(address|focus|translation/react-writes))\\.',
-    '/node_modules/(zustand|react-dom|scheduler)/',
-  ].join('|'),
-);
+const FIRST_PAGES = /\/(App|LessonPage)\.tsx$/;
+const RING = /\/src\/views\/figures\/network\/View\.tsx$/;
+const LOGS = /\/src\/views\/figures\/network\/logs\/View\.tsx$/;
+const PROTOCOL_LIST = /\/src\/protocols\/index\.ts$/;
 
-/** The picture of the logs. The table of logs and the legend each use some of it, which would split it into small files. */
-const LOGS =
-  /\/src\/views\/(shared\/(logs\/(?!SetLines)\w+|value\/useEntryFocus)|figures\/network\/logs\/(Picture|display))\.ts/;
+/** The other pictures with which a lesson may begin, and the home page. */
+const OTHER_STARTS = /\/(figures\/(camp|ticket-office|valency)\/View|HomePage)\.tsx$/;
 
-/** What that picture shares with other figures, which must not have to load it. */
-const BESIDE_LOGS = /\/src\/views\/(figures\/network\/flights|shared\/partition\/row-cuts)\.ts/;
+/** A module that this many protocols import goes with the engine. */
+const MANY_PROTOCOLS = 4;
 
-/** What Raft shares with the exercises and recordings. Apart, these small files compress poorly. */
-const RAFT_STATE = /\/src\/protocols\/raft\/(state|facts)\.ts/;
+/** Shared code below this size, in characters with its comments, gets no file of its own. */
+const SMALL = 2500;
 
-/** Helpers of a few lines that import nothing but the workbench, and that neither a worker nor a lesson's first screen needs. Each would be a file of its own. */
-const SMALL_HELPERS = new RegExp(
-  [
-    '/src/app/([\\w-]+/)+(report-failure|reveal-picture|magnification|listed-step|duration|challenge-list|pace|is-video|words-only|panel-keys|variant|HiddenPicture|useAsync|FileButton|download)\\.ts',
-    '/src/(stored/(editions/run-options|ids/positional-ids)|course/lesson/teaching-time)\\.ts',
-    '/src/views/(shared/labels/operation-words|ui/(Settled|RoomFor|Select|Switch))\\.ts',
-  ].join('|'),
-);
-
-/** More of them, apart from those because some figures load those. */
-const PAGE_HELPERS = new RegExp(
-  [
-    '/src/app/shell/(class-password|autosave|backup-reminders|BackupOffer)\\.ts',
-    '/src/app/parts/(course/(learning-path|solved-tasks|own-wins)|explanation/moves|presentation/(session-id|sequence)|share/link/CopyField)\\.ts',
-    '/src/app/parts/(stop/(useFocusOnProblem|still-views|text-window|OptionRunButton)|workbench/(useTeaching|UndoButtons|rule-effects))\\.ts',
-    '/src/app/(learn/(reference/(step-link|article/figure-pictures)|search/pages)|teach/lectures/content/numbering|create/editor/useFileDrop)\\.ts',
-    '/src/course/lesson/(budgets|questions|files/action-markdown|playback/(rename-nodes|option-run)|task/task-keys)\\.ts',
-    '/src/stored/editions/(releases|errata)\\.ts',
-    '/src/playback/(explanation/failure-timeout|links/embedded-source|player/channels)\\.ts',
-    '/src/views/(narration/role|panels/(rules/trigger-text|properties/display)|figures/network/Losses|ui/(Segmented|Notice))\\.ts',
-  ].join('|'),
-);
-
-/** Markdown that is loaded as text. Each folder becomes one chunk, because some hosts limit the number of a site's files. */
+/** Markdown that is loaded as text. Each folder becomes one chunk. */
 const MARKDOWN_SOURCE = /\/(lessons\/[^/]+|lectures)\/[^/]+\.md\?raw$/;
 
-/** The outlines of all releases become one chunk, for the same reason. */
+/** The outlines of all releases become one chunk. */
 const RELEASED_OUTLINE = /\/editions\/outlines\/\w+\.(steps|demos)\.json$/;
 
 const MANIFEST = pathOfUrl(new URL('../../package.json', import.meta.url));
 
+/** The chunk of each module that the bundler is not to place by itself. */
+function assignChunks(build: Rolldown.PluginContext): ReadonlyMap<string, string> {
+  const modules = new Map([...build.getModuleIds()].map((id) => [id, build.getModuleInfo(id)!]));
+  const named = (pattern: RegExp): readonly string[] => [...modules.keys()].filter((id) => pattern.test(id));
+  const importsOf = (id: string): readonly string[] => modules.get(id)?.importedIds ?? [];
+  const neededBy = (ids: readonly string[]): ReadonlySet<string> => reachable(ids, importsOf);
+  const inWorkers = modulesOfWorkers(build);
+  const protocols = named(PROTOCOL_LIST)
+    .flatMap((id) => modules.get(id)!.dynamicallyImportedIds)
+    .map((id) => neededBy([id]));
+  const [ring, logs] = [neededBy(named(RING)), neededBy(named(LOGS))];
+
+  const chunkOf = new Map<string, string>();
+  const everywhere = neededBy([
+    ...named(FIRST_PAGES),
+    ...named(/\/node_modules\/react-dom\/client\.js$/),
+    ...[...ring].filter((id) => logs.has(id)),
+    ...[...modules.keys()].filter((id) => protocols.filter((one) => one.has(id)).length >= MANY_PROTOCOLS),
+  ]);
+  // A chunk runs as a whole, so a worker's must have nothing of the page.
+  for (const id of everywhere) chunkOf.set(id, inWorkers.has(id) ? 'simulator' : 'workbench');
+  const atStart = new Set([...neededBy(named(OTHER_STARTS)), ...protocols.flatMap((one) => [...one])]);
+  for (const id of [...ring, ...logs])
+    if (!chunkOf.has(id) && !inWorkers.has(id) && !atStart.has(id))
+      chunkOf.set(id, ring.has(id) ? 'ring' : 'logs');
+
+  // The bundler makes a chunk of the modules that the same entries need.
+  const entries = [...modules.values()].filter(
+    ({ isEntry, dynamicImporters }) => isEntry || dynamicImporters.length > 0,
+  );
+  const usersOf = new Map<string, string[]>();
+  for (const entry of entries)
+    for (const id of neededBy([entry.id]))
+      if (!chunkOf.has(id)) usersOf.set(id, [...(usersOf.get(id) ?? []), entry.id]);
+  const shared = new Map<string, string[]>();
+  for (const [id, users] of usersOf) shared.set(users.join(), [...(shared.get(users.join()) ?? []), id]);
+  const isHelper = (id: string, group: readonly string[]): boolean =>
+    usersOf.get(id)!.length > 1 &&
+    /\/src\/.*\.tsx?$/.test(id) &&
+    !CLASS_CODE.test(id) &&
+    !atStart.has(id) &&
+    importsOf(id).every((other) => everywhere.has(other) || group.includes(other));
+  for (const group of shared.values()) {
+    const size = group.reduce((sum, id) => sum + (modules.get(id)?.code?.length ?? 0), 0);
+    if (size < SMALL && group.every((id) => isHelper(id, group)))
+      for (const id of group) chunkOf.set(id, inWorkers.has(id) ? 'worker-helpers' : 'helpers');
+  }
+  return chunkOf;
+}
+
 export function chunks(): Plugin {
-  /** The part of the workbench that workers load too. */
-  let simulator: ReadonlySet<string> = new Set();
+  let chunkOf: ReadonlyMap<string, string> = new Map();
   return {
     name: 'parley-chunks',
     apply: 'build',
     // The site reads only the version from it.
     load: (id) => (id === MANIFEST ? JSON.stringify({ version: manifest.version }) : undefined),
     buildEnd() {
-      const inWorkers = modulesOfWorkers(this);
-      const workbench = reachable(
-        [...this.getModuleIds()].filter((id) => WORKBENCH.test(id)),
-        (id) => this.getModuleInfo(id)?.importedIds ?? [],
-      );
-      simulator = new Set([...workbench].filter((id) => inWorkers.has(id)));
+      chunkOf = assignChunks(this);
     },
     config: () => ({
       build: {
@@ -105,13 +103,11 @@ export function chunks(): Plugin {
               name.endsWith('.css') ? 'assets/a[hash:7].css' : 'assets/[name]-[hash][extname]',
             codeSplitting: {
               groups: [
-                { name: 'simulator', test: (id) => simulator.has(id), priority: 1 },
-                { name: 'workbench', test: WORKBENCH },
-                { name: 'raft-state', test: RAFT_STATE },
-                { name: 'flights', test: BESIDE_LOGS },
-                { name: 'logs', test: LOGS },
-                { name: 'helpers', test: SMALL_HELPERS },
-                { name: 'page-helpers', test: PAGE_HELPERS },
+                {
+                  debugName: 'assigned',
+                  name: (id) => chunkOf.get(id),
+                  includeDependenciesRecursively: false,
+                },
                 { name: 'outlines', test: RELEASED_OUTLINE },
                 { debugName: 'markdown', name: (id) => MARKDOWN_SOURCE.exec(id)?.[1], test: MARKDOWN_SOURCE },
               ],

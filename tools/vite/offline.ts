@@ -10,7 +10,7 @@ import { partsOfFiles } from './offline-parts.ts';
 const SOURCE = 'src/app/shell/service-worker/worker.ts';
 
 /** A site without a class server never loads the code for voting by phone. `withVoting` adds it to the list. */
-const CLASS_CODE = /\/src\/(app\/teach\/class|playback\/voting)\/|\/socket\.io-/;
+export const CLASS_CODE = /\/src\/(app\/teach\/class|playback\/voting)\/|\/socket\.io-/;
 
 export function offline(): Plugin {
   let publicDir = '';
