@@ -1,25 +1,15 @@
 /** Decks as JSON, for the files that are text: an exported page and the progress file. */
 import * as v from 'valibot';
-import { type DeckPage, SIDES } from './pages.ts';
+import { pageSchema } from './pages.ts';
 
-export const pagesSchema = v.array(
-  v.object({
-    title: v.string(),
-    text: v.string(),
-    aspect: v.number(),
-    notes: v.optional(v.object({ side: v.picklist(SIDES), text: v.string() })),
-  }),
-);
-
-const schema = v.object({ name: v.string(), type: v.string(), pages: pagesSchema, base64: v.string() });
-
-export interface EncodedDeck {
-  readonly name: string;
+const schema = v.object({
+  name: v.string(),
   /** Its media type. */
-  readonly type: string;
-  readonly pages: readonly DeckPage[];
-  readonly base64: string;
-}
+  type: v.string(),
+  pages: v.pipe(v.array(pageSchema), v.readonly()),
+  base64: v.string(),
+});
+export type EncodedDeck = Readonly<v.InferOutput<typeof schema>>;
 
 export const isEncodedDeck = (value: unknown): value is EncodedDeck => v.is(schema, value);
 

@@ -1,4 +1,5 @@
 /** Items that show a page of the lecturer's own deck: a PDF, or an image, which is a deck of one page. */
+import * as v from 'valibot';
 import type { Lecture, LectureItem } from './lecture.ts';
 
 export const DECK_LIMITS = {
@@ -11,16 +12,17 @@ export const DECK_LIMITS = {
 export const SIDES = ['right', 'left', 'bottom', 'top'] as const;
 export type PageSide = (typeof SIDES)[number];
 
-export interface DeckPage {
+export const pageSchema = v.object({
   /** Its most prominent line, or empty. */
-  readonly title: string;
+  title: v.string(),
   /** Its lines of text, in the order of the file. */
-  readonly text: string;
+  text: v.string(),
   /** Width divided by height. */
-  readonly aspect: number;
+  aspect: v.number(),
   /** Present if one half of the page holds speaker notes. The other fields then describe the other half. */
-  readonly notes?: { readonly side: PageSide; readonly text: string } | undefined;
-}
+  notes: v.optional(v.object({ side: v.picklist(SIDES), text: v.string() })),
+});
+export type DeckPage = Readonly<v.InferOutput<typeof pageSchema>>;
 
 export const hasNotes = (pages: readonly DeckPage[]): boolean => pages.some(({ notes }) => notes);
 

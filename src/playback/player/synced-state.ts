@@ -6,26 +6,22 @@
 import * as v from 'valibot';
 import { between, readAs, short, upTo } from './validation.ts';
 
-/** A versioned state. */
-export interface SyncedState<State> {
-  /** Grows by one with every change. */
-  readonly rev: number;
-  /** The window that changed it. Breaks ties between equal revisions. */
-  readonly by: string;
-  readonly state: State;
-  /** The revision at which each part of the state last changed. Without it, all changed at `rev`. */
-  readonly parts?: Readonly<Record<string, number>> | undefined;
-}
-
 const revision = upTo(Number.MAX_SAFE_INTEGER);
 
-/** A state that only its own window keeps has no author. */
 export const syncedStateSchema = v.object({
+  /** Grows by one with every change. */
   rev: revision,
+  /** The window that changed it. Breaks ties between equal revisions. A state that only its own window keeps has no author. */
   by: short(64),
   state: v.unknown(),
+  /** The revision at which each part of the state last changed. Without it, all changed at `rev`. */
   parts: v.optional(v.record(short(64), revision)),
 });
+
+/** A versioned state. */
+export interface SyncedState<State> extends Readonly<v.InferOutput<typeof syncedStateSchema>> {
+  readonly state: State;
+}
 
 /** Compares by revision, then by window. Any state is newer than none. */
 export function isNewer(
@@ -36,24 +32,19 @@ export function isNewer(
   return one.rev > other.rev || (one.rev === other.rev && one.by > other.by);
 }
 
-export type SyncMessage<State> =
-  /** Asks the other windows to send their state. */
-  | { readonly kind: 'hello'; readonly by: string }
-  | ({ readonly kind: 'state' } & SyncedState<State>)
-  /** The pointer position as fractions of the screen; undefined if hidden. Best effort. */
-  | {
-      readonly kind: 'pointer';
-      readonly by: string;
-      readonly at: readonly [x: number, y: number] | undefined;
-    };
-
 const by = v.pipe(short(64), v.nonEmpty());
 const part = between(-1, 2);
 const messageSchema = v.variant('kind', [
+  /** Asks the other windows to send their state. */
   v.object({ kind: v.literal('hello'), by }),
   v.object({ kind: v.literal('state'), ...syncedStateSchema.entries, by }),
-  v.object({ kind: v.literal('pointer'), by, at: v.optional(v.tuple([part, part])) }),
+  /** The pointer position as fractions of the screen; undefined if hidden. Best effort. */
+  v.object({ kind: v.literal('pointer'), by, at: v.optional(v.pipe(v.tuple([part, part]), v.readonly())) }),
 ]);
+
+export type SyncMessage<State> =
+  | Exclude<v.InferOutput<typeof messageSchema>, { kind: 'state' }>
+  | ({ readonly kind: 'state' } & SyncedState<State>);
 
 /** Validates an untrusted message; undefined if it is invalid. */
 export function readSyncMessage<State>(
@@ -61,7 +52,6 @@ export function readSyncMessage<State>(
   readState: (state: unknown) => State | undefined,
 ): SyncMessage<State> | undefined {
   const message = readAs(messageSchema, data);
-  if (message?.kind === 'pointer') return { ...message, at: message.at };
   if (message?.kind !== 'state') return message;
   const state = readState(message.state);
   return state === undefined ? undefined : { ...message, state };

@@ -15,3 +15,7 @@ export const upTo = (most: number) => v.pipe(between(0, most), v.integer());
 
 /** A string of limited length. */
 export const short = (most: number) => v.pipe(v.string(), v.maxLength(most));
+
+export const finite = v.pipe(v.number(), v.finite());
+
+export const strings = v.pipe(v.array(v.string()), v.readonly());

@@ -1,25 +1,22 @@
 /** The student's work on practice problems, stored in `parley.practice` by `KIND/SEED`. */
+import * as v from 'valibot';
 import { type KindId, seedAfter } from '../../../course/practice/catalog.ts';
-import { isTable, readTable, type StoredTable, updateTable } from '../../shell/stored-table.ts';
+import { finite, strings } from '../../../playback/player/validation.ts';
+import { readTable, type StoredTable, updateTable } from '../../shell/stored-table.ts';
 
-export interface Attempt {
+const attemptSchema = v.object({
   /** The text of each part's answer. */
-  readonly answers: readonly string[];
+  answers: strings,
   /** How many parts were correct at the first check; 0 if the solution was opened first. */
-  readonly score?: number;
+  score: v.nullish(v.pipe(v.number(), v.integer())),
   /** Every part has been correct at some check. */
-  readonly solved?: boolean;
+  solved: v.nullish(v.boolean()),
   /** The time of the last change, in ms since 1970. */
-  readonly when: number;
-}
+  when: finite,
+});
+export type Attempt = Readonly<v.InferOutput<typeof attemptSchema>>;
 
-export const isAttempt = (value: unknown): value is Attempt =>
-  isTable(value) &&
-  Array.isArray(value.answers) &&
-  value.answers.every((answer) => typeof answer === 'string') &&
-  Number.isInteger(value.score ?? 0) &&
-  typeof (value.solved ?? false) === 'boolean' &&
-  Number.isFinite(value.when);
+export const isAttempt = (value: unknown): value is Attempt => v.is(attemptSchema, value);
 
 export const storedAttempts = (): StoredTable<Attempt> => readTable('practice', isAttempt);
 

@@ -1,22 +1,34 @@
 /** Parses the untrusted commands of the embed API. */
+import * as v from 'valibot';
+import { finite, readAs, short, upTo } from '../../../playback/player/validation.ts';
 
 /** The API version. It increases when an existing message changes meaning. */
 export const VERSION = 1;
 
-export type HostCommand =
-  | { readonly type: 'next' | 'prev' | 'play' | 'pause' | 'getState' | 'focus' }
+const SIMPLE = ['next', 'prev', 'play', 'pause', 'getState', 'focus'] as const;
+
+const commandSchema = v.variant('type', [
+  v.object({ type: v.picklist(SIMPLE) }),
   /** To a step of a lesson by its id, or to a moment of a lab by its number. */
-  | {
-      readonly type: 'goto';
-      readonly step: string | undefined;
-      readonly beat: number;
-      readonly at: number;
-      readonly stop?: string;
-    }
-  | { readonly type: 'setState'; readonly state: unknown };
+  v.object({
+    type: v.literal('goto'),
+    step: v.optional(v.string()),
+    beat: v.optional(upTo(1e6), 0),
+    at: v.optional(upTo(1e6), 0),
+    stop: v.fallback(v.optional(v.string()), undefined),
+  }),
+  v.object({ type: v.literal('setState'), state: v.optional(v.unknown()) }),
+]);
+export type HostCommand = Readonly<v.InferOutput<typeof commandSchema>>;
+
+const envelopeSchema = v.object({
+  parley: v.union([v.number(), v.nan()]),
+  type: v.string(),
+  id: v.fallback(v.optional(v.union([short(200), finite])), undefined),
+});
 
 /** Chosen by the sender and echoed in the reply. */
-export type MessageId = string | number | undefined;
+export type MessageId = v.InferOutput<typeof envelopeSchema>['id'];
 
 /** An error code and a readable message. */
 export interface HostCommandError {
@@ -28,22 +40,11 @@ export type ParsedHostCommand =
   | { readonly is: 'order'; readonly id: MessageId; readonly order: HostCommand }
   | { readonly is: 'refused'; readonly id: MessageId; readonly refusal: HostCommandError };
 
-const SIMPLE = ['next', 'prev', 'play', 'pause', 'getState', 'focus'] as const;
-
-const isCount = (value: unknown): value is number =>
-  typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= 1e6;
-
-const readId = (id: unknown): MessageId =>
-  (typeof id === 'string' && id.length <= 200) || (typeof id === 'number' && Number.isFinite(id))
-    ? id
-    : undefined;
-
 /** Returns undefined for messages that are not addressed to Parley; they get no reply. */
 export function readHostCommand(data: unknown): ParsedHostCommand | undefined {
-  if (typeof data !== 'object' || data === null) return undefined;
-  const { parley, type, id: given, ...rest } = data as Record<string, unknown>;
-  if (typeof parley !== 'number' || typeof type !== 'string') return undefined;
-  const id = readId(given);
+  const envelope = readAs(envelopeSchema, data);
+  if (!envelope) return undefined;
+  const { parley, type, id } = envelope;
   const refuse = (code: HostCommandError['code'], message: string): ParsedHostCommand => ({
     is: 'refused',
     id,
@@ -54,21 +55,12 @@ export function readHostCommand(data: unknown): ParsedHostCommand | undefined {
       'version',
       `This Parley supports version ${VERSION} of the embed API: write { parley: ${VERSION}, type: … }.`,
     );
-  const simple = SIMPLE.find((known) => known === type);
-  if (simple) return { is: 'order', id, order: { type: simple } };
-  switch (type) {
-    case 'goto': {
-      const { step, beat = 0, at = 0, stop } = rest;
-      if ((step !== undefined && typeof step !== 'string') || !isCount(beat) || !isCount(at))
-        return refuse('step', 'Give either step (an id, optionally with beat) or at (an event number).');
-      return { is: 'order', id, order: { type, step, beat, at, ...(typeof stop === 'string' && { stop }) } };
-    }
-    case 'setState':
-      return { is: 'order', id, order: { type, state: rest.state } };
-    default:
-      return refuse(
+  const order = readAs(commandSchema, data);
+  if (order) return { is: 'order', id, order };
+  return type === 'goto'
+    ? refuse('step', 'Give either step (an id, optionally with beat) or at (an event number).')
+    : refuse(
         'type',
         `Unknown message type “${type.slice(0, 40)}”. Use one of: ${[...SIMPLE, 'goto', 'setState'].join(', ')}.`,
       );
-  }
 }

@@ -1,6 +1,12 @@
 /** Checks that a line has the fields of its kind. */
 import { didYouMean } from '../../../engine/spelling.ts';
-import { type OwnFields, RECORDING_HEADER, RECORDING_LIMITS, RecordingError } from '../format.ts';
+import {
+  type OwnFields,
+  RECORDING_HEADER,
+  RECORDING_LIMITS,
+  RecordingError,
+  type RecordingLine,
+} from '../format.ts';
 
 export const damaged = (line: number, problem: string): RecordingError =>
   new RecordingError(`Line ${line}: ${problem}`);
@@ -50,7 +56,10 @@ const SHAPES = new Map(
     save: { node, set: optional(fields) },
     apply: { node, index: whole, snapshot: optional(flag) },
     entry: { id: whole, value: fields },
-  }).map(([kind, shapes]) => [kind, Object.entries({ ...shapes, time })]),
+  } satisfies Record<RecordingLine['kind'], object>).map(([kind, shapes]) => [
+    kind,
+    Object.entries({ ...shapes, time }),
+  ]),
 );
 
 export function checkEvent(event: OwnFields, line: number): void {

@@ -1,56 +1,40 @@
 /** A student's code and progress in each exercise, and its earlier versions, in this browser. */
-import { isTable, readTable, type StoredTable, updateTable } from '../../../shell/stored-table.ts';
+import * as v from 'valibot';
+import { finite, strings } from '../../../../playback/player/validation.ts';
+import { readTable, type StoredTable, updateTable } from '../../../shell/stored-table.ts';
 
-export interface Work {
-  readonly code: string;
+const workSchema = v.object({
+  code: v.string(),
   /** When the code last changed. */
-  readonly changed: number;
+  changed: finite,
   /** The id of the stage that was open last. */
-  readonly stage: string;
+  stage: v.string(),
   /** The ids of the stages whose tests have passed, and of those whose stubs have been added. */
-  readonly passed: readonly string[];
-  readonly begun: readonly string[];
+  passed: strings,
+  begun: strings,
   /** The ids of the stages in which no test failed, but some were skipped. Absent if there are none. */
-  readonly partial?: readonly string[] | undefined;
+  partial: v.nullish(strings),
   /** When other code last took stages off those three lists. Absent if it never has. */
-  readonly restarted?: number | undefined;
+  restarted: v.nullish(finite),
   /** The hints that have been opened, such as `elections/1`. Absent if there are none. */
-  readonly hints?: readonly string[] | undefined;
-}
+  hints: v.nullish(strings),
+});
+export type Work = Readonly<v.InferOutput<typeof workSchema>>;
 
-export interface Version {
-  readonly code: string;
-  readonly when: number;
+const versionSchema = v.object({
+  code: v.string(),
+  when: finite,
   /** Why it was kept: `Passed Elections`. */
-  readonly why: string;
-}
+  why: v.string(),
+});
+export type Version = Readonly<v.InferOutput<typeof versionSchema>>;
 
 /** The newest versions are kept, up to this many and this many characters for each exercise. */
 const HISTORY = { versions: 50, characters: 500_000 };
 
-const isStrings = (value: unknown): boolean =>
-  Array.isArray(value) && value.every((one) => typeof one === 'string');
+export const isWork = (value: unknown): value is Work => v.is(workSchema, value);
 
-export const isWork = (value: unknown): value is Work =>
-  isTable(value) &&
-  typeof value.code === 'string' &&
-  Number.isFinite(value.changed) &&
-  typeof value.stage === 'string' &&
-  isStrings(value.passed) &&
-  isStrings(value.begun) &&
-  isStrings(value.partial ?? []) &&
-  Number.isFinite(value.restarted ?? 0) &&
-  isStrings(value.hints ?? []);
-
-export const isHistory = (value: unknown): value is readonly Version[] =>
-  Array.isArray(value) &&
-  value.every(
-    (one) =>
-      isTable(one) &&
-      typeof one.code === 'string' &&
-      Number.isFinite(one.when) &&
-      typeof one.why === 'string',
-  );
+export const isHistory = (value: unknown): value is readonly Version[] => v.is(v.array(versionSchema), value);
 
 export const storedWork = (): StoredTable<Work> => readTable('build', isWork);
 export const storedHistories = (): StoredTable<readonly Version[]> => readTable('build-history', isHistory);
@@ -59,13 +43,11 @@ const entryOf = <T>({ entries }: StoredTable<T>, key: string): T | undefined =>
   Object.hasOwn(entries, key) ? entries[key] : undefined;
 
 /** Whether no test of this stage failed in some run, so that the student may go on. */
-export const isCleared = (
-  { passed, partial = [] }: Pick<Work, 'passed' | 'partial'>,
-  stage: string,
-): boolean => passed.includes(stage) || partial.includes(stage);
+export const isCleared = ({ passed, partial }: Pick<Work, 'passed' | 'partial'>, stage: string): boolean =>
+  passed.includes(stage) || (partial ?? []).includes(stage);
 
-export const openHints = ({ hints = [] }: Work, stage: string): number =>
-  hints.filter((hint) => hint.startsWith(`${stage}/`)).length;
+export const openHints = ({ hints }: Work, stage: string): number =>
+  (hints ?? []).filter((hint) => hint.startsWith(`${stage}/`)).length;
 
 export const workIn = (exercise: string): Work | undefined => entryOf(storedWork(), exercise);
 
@@ -84,8 +66,8 @@ export function keepVersions(exercise: string, added: readonly Version[]): void 
   updateTable(storedHistories(), { [exercise]: kept });
 }
 
-const union = (a: readonly string[] = [], b: readonly string[] = []): readonly string[] => [
-  ...new Set([...a, ...b]),
+const union = (...lists: readonly Work['hints'][]): readonly string[] => [
+  ...new Set(lists.flatMap((list) => list ?? [])),
 ];
 
 /** The stages of one attempt add up. Of two attempts, the one with the newer code counts. */

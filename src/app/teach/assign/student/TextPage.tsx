@@ -55,7 +55,7 @@ function ScoredProblem({
       initialAnswers={answers}
       onChange={(attempt) =>
         session.record(name, {
-          score: attempt.score,
+          score: attempt.score ?? undefined,
           answers: attempt.answers.map((text) => text.slice(0, MAX_ANSWER_LENGTH)),
         })
       }

@@ -1,8 +1,7 @@
 /** Stores decks in IndexedDB, apart from the lectures that name them. One that the browser refuses stays in memory until the page closes. */
 import { delMany, get, keys, set, setMany, update } from 'idb-keyval';
 import * as v from 'valibot';
-import { pagesSchema } from '../../../../course/lecture/encoded-deck.ts';
-import { deckLabel } from '../../../../course/lecture/pages.ts';
+import { deckLabel, pageSchema } from '../../../../course/lecture/pages.ts';
 import { loadProject } from '../../../parts/project/project.ts';
 import { openDatabase } from '../../../shell/database.ts';
 import { requestPersistence } from '../../../shell/persistence.ts';
@@ -17,7 +16,7 @@ const schema = v.object({
   name: v.string(),
   /** Version 0.9.0 stored a Blob. */
   file: v.union([v.instance(Blob), v.object({ size: v.number(), type: v.string() })]),
-  pages: pagesSchema,
+  pages: v.array(pageSchema),
   readBy: v.optional(v.number()),
   /** Since when no lecture has used it, in ms since 1970. */
   unusedSince: v.optional(v.number()),

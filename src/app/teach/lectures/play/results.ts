@@ -25,7 +25,7 @@ function resultsIn({ target: { problem, lesson, step } }: LoadedItem, index: num
         name: `${kind}/${seed}`,
         index,
         label: title,
-        score: attemptAt(kind, seed).score,
+        score: attemptAt(kind, seed).score ?? undefined,
         outOf: parts.length,
       },
     ];
