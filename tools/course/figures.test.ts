@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { nodeOf } from '../../src/engine/world.ts';
 import { certificatesDisplay } from '../../src/views/panels/certificates/display.ts';
-import { logs } from '../../src/views/panels/logs/panel.ts';
+import { logs } from '../../src/views/panels/panels.ts';
 import { logTable } from '../../src/views/panels/logs/display.ts';
 import { NO_MARKS } from '../../src/views/shared/subject/marks.ts';
 import { networkLayout } from '../../src/views/figures/network/layout.ts';

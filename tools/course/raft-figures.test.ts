@@ -1,7 +1,7 @@
 /** The figures of the Raft lessons show the evidence for what the text says, and the text explains what they show. */
 import { describe, expect, it } from 'vitest';
 import { nodeOf } from '../../src/engine/world.ts';
-import { logs } from '../../src/views/panels/logs/panel.ts';
+import { logs } from '../../src/views/panels/panels.ts';
 import { quorumsAt } from '../../src/views/shared/subject/quorums-at.ts';
 import { course, play } from '../release/test-support.ts';
 import { readStops } from './lesson-stops.ts';

@@ -10,9 +10,36 @@ import type { Lab } from '../open-lab.ts';
 import { Verdict } from '../setup/Verdict.tsx';
 import { questionsAt } from './questions.ts';
 import { RepairSwitches } from './RepairSwitches.tsx';
-import { VoteTable } from './VoteTable.tsx';
 import { WitnessRun } from './WitnessRun.tsx';
+import { electable } from '../../../../views/panels/panels.ts';
 import './ask.css';
+
+const ignore = (): void => undefined;
+
+/** Every candidate against every voter, on request. */
+function VoteTable({ run, index }: { readonly run: Run; readonly index: number }): ReactElement {
+  const { protocol, branch } = run;
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <details className="ask-votes" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>Who would vote for whom?</summary>
+      {isOpen && (
+        <div className="panels">
+          <electable.View
+            {...{ protocol, branch }}
+            viewModel={protocol.viewModel}
+            epoch={protocol.epoch}
+            moment={branch.moments[index]!}
+            before={undefined}
+            event={undefined}
+            selection={undefined}
+            onSelect={ignore}
+          />
+        </div>
+      )}
+    </details>
+  );
+}
 
 interface Asked {
   readonly run: Run;
