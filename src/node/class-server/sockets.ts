@@ -12,11 +12,24 @@ import {
 } from '../../playback/voting/messages.ts';
 import { incompatibility } from '../../playback/voting/version.ts';
 import { messageOf } from '../../engine/words.ts';
-import { limiter } from './limiter.ts';
 import { isAcceptedOrigin } from './origins.ts';
 import type { RedisBackend } from './redis-store.ts';
 import { hashOf, RequestRefusal, Rooms } from './rooms.ts';
 import type { RoomStore } from './store.ts';
+import { RateLimiterMemory } from 'rate-limiter-flexible';
+
+/**
+ * Rate limits, which each server counts in its own memory. Returns a function that counts one use and says whether it
+ * is within the limit.
+ */
+function limiter(points: number, seconds: number): (key: string) => Promise<boolean> {
+  const counter = new RateLimiterMemory({ points, duration: seconds });
+  return (key) =>
+    counter.consume(key).then(
+      () => true,
+      () => false,
+    );
+}
 
 export interface SocketOptions {
   readonly store: RoomStore;

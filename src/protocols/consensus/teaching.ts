@@ -1,6 +1,23 @@
 /** What explanations and the lab say about these protocols. */
 import type { Teaching } from '../../engine/teaching.ts';
-import { limitation } from './ben-or-limitation.ts';
+import { isActive } from '../../engine/node-faults.ts';
+import type { Message, Node, World } from '../../engine/world.ts';
+import type { ProcessState } from './state.ts';
+
+/** Recognizes a process that has missed a message for good. */
+function limitation(world: World, lost: readonly Message[]): string | undefined {
+  const running = (world.nodes as readonly Node<ProcessState>[]).filter(
+    (node) => isActive(node) && !node.state.hasMissedRounds,
+  );
+  // Without a majority, reliable links would not help.
+  if (2 * running.length <= world.nodes.length) return undefined;
+  const missed = lost.findLast(({ to }) =>
+    running.some(({ id, state }) => id === to && state.decisions.length === 0),
+  );
+  return missed && world.inFlight.length === 0
+    ? `A message from ${missed.from} to ${missed.to} is lost. Ben-Or’s algorithm assumes reliable links, and this model does not retransmit.`
+    : undefined;
+}
 
 export const consensus: Teaching = {
   idle: 'No algorithm is running here, so with or without a fault, a process decides only when it is told to. A value that it has received is not yet a decision.',

@@ -10,12 +10,36 @@ import { signedAdversary } from './signed-adversary.ts';
 import { signedProperties } from './signed-properties.ts';
 import { pseudocode } from './signed-pseudocode.ts';
 import { signedScenarios } from './signed-scenarios.ts';
-import { signedSwitches } from './signed-switches.ts';
 import { signedViewModel } from './signed-view-model.ts';
 import { signedClaims, signedVerbs } from './signed-vocabulary.ts';
 import { sometimes } from './sometimes.ts';
 import { generalFacts, keyEvent } from './facts.ts';
 import { signedRounds } from './signed-received-table.ts';
+import type { RuleSwitch } from '../../engine/protocol.ts';
+
+/** Switches that disable parts of SM(m). */
+const signedSwitches: Readonly<Record<string, RuleSwitch>> = {
+  'SSW-SEALS': {
+    says: 'Lieutenants do not verify signatures.',
+    rules: ['SM.2'],
+    breaks: ['IC2', 'NOFORGE', 'SM-ONLY'],
+  },
+  'SSW-RELAY': {
+    says: 'Lieutenants do not relay orders, as in SM(0).',
+    rules: ['SM.6'],
+    breaks: ['IC1', 'SM-SAME'],
+  },
+  'SSW-DEADLINE': {
+    says: 'Lieutenants accept orders after their deadline.',
+    rules: ['SM.3'],
+    breaks: ['IC1', 'SM-SAME'],
+  },
+  'SSW-CHOICE': {
+    says: 'Each lieutenant obeys the first order that it received.',
+    rules: ['SM.8'],
+    breaks: ['IC1'],
+  },
+};
 
 const { m, order } = options;
 

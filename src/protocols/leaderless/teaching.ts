@@ -1,6 +1,18 @@
 /** What explanations and the lab say about these protocols. */
 import type { Teaching } from '../../engine/teaching.ts';
-import { limitation } from './limitation.ts';
+import { isActive } from '../../engine/node-faults.ts';
+import type { World } from '../../engine/world.ts';
+import { MAX_DOUBLINGS } from './ballot.ts';
+import type { ServerState } from './state.ts';
+
+/** Recognizes a network that is slower than the longest timeout. */
+function limitation({ nodes, network, setup }: World): string | undefined {
+  const longest = Number(setup.options.round) * 2 ** MAX_DOUBLINGS;
+  const isCapped = nodes.some((node) => isActive(node) && (node.state as ServerState).failed > MAX_DOUBLINGS);
+  return isCapped && network.latencyMax > longest
+    ? `This model stops doubling a round’s timeout at ${longest} ms, while messages take up to ${network.latencyMax} ms. Progress is guaranteed only if the timeout outgrows the delay.`
+    : undefined;
+}
 
 const LIARS =
   'Any two quorums share a correct replica, so waiting for one keeps a liar from making the correct replicas disagree.';

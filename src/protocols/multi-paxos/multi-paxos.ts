@@ -6,16 +6,26 @@ import { entriesOf } from '../kit/decided.ts';
 import { clientRetry, electionTimes, heartbeat } from '../kit/options.ts';
 import { defineProtocol } from '../kit/protocol.ts';
 import { leaderRequests } from '../kit/leader-phrases.ts';
-import { history } from './history.ts';
+import { history, type PaxosHistory } from './history.ts';
 import { viewModel } from './view-model.ts';
 import { properties } from './properties.ts';
 import { scenarios } from './scenarios.ts';
 import { server } from './server.ts';
 import { switches } from './switches.ts';
 import { claims, verbs } from './vocabulary.ts';
-import { sometimes } from './sometimes.ts';
 import { pseudocode } from './pseudocode.ts';
-import { isRefusal, keyEvent, serverFacts, chosenLog, quorumIn } from './facts.ts';
+import { chosenLog, isRefusal, keyEvent, quorumIn, serverFacts } from './facts.ts';
+import type { Sometimes } from '../../engine/property.ts';
+
+/** Coverage goals for Multi-Paxos. */
+const sometimes: Readonly<Record<string, Sometimes<PaxosHistory>>> = {
+  LED: { says: 'a leader wins phase 1', test: (_, { leaderships }) => leaderships.length > 0 },
+  LED2: { says: 'two leaders win phase 1', test: (_, { leaderships }) => leaderships.length > 1 },
+  EXECUTED: {
+    says: 'a chosen command is executed',
+    test: (_, { executed }) => executed.length > 0,
+  },
+};
 
 export const multiPaxos = defineProtocol({
   id: 'multi-paxos',

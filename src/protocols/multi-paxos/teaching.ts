@@ -1,6 +1,23 @@
 /** What explanations and the lab say about this protocol. */
 import type { Teaching } from '../../engine/teaching.ts';
-import { limitation } from './limitation.ts';
+import { declaredFacts } from '../../engine/declared-facts.ts';
+import type { World } from '../../engine/world.ts';
+import { deafCandidate, deafLeader } from '../kit/one-way-links.ts';
+import { serverFacts } from './facts.ts';
+
+const facts = declaredFacts({ server: serverFacts });
+
+/** The stalls that one-way links cause in this model's leader election. */
+function limitation(world: World): string | undefined {
+  const candidate = deafCandidate(facts, world);
+  const stall =
+    deafLeader(facts, world) ??
+    (candidate && `${candidate} can send but hears no replies, so its ballots only interrupt the others.`);
+  return (
+    stall &&
+    `${stall} Paxos leaves the choice of a leader open, and this model’s timeouts assume that links work both ways.`
+  );
+}
 
 export const teaching: Teaching = {
   firstRoles: 'Only an election makes a leader, so every server starts as a follower.',

@@ -11,7 +11,6 @@ import { scenarios } from './scenarios.ts';
 import { server } from './server.ts';
 import { switches } from './switches.ts';
 import { claims, requests, verbs, waiting } from './vocabulary.ts';
-import { sometimes } from './sometimes.ts';
 import { pseudocode } from './pseudocode.ts';
 import {
   acceptorFacts,
@@ -19,10 +18,21 @@ import {
   keyEvent,
   learnerFacts,
   proposerFacts,
-  serverFacts,
   quorum,
+  serverFacts,
 } from './facts.ts';
 import { workload } from './workload.ts';
+import type { Sometimes } from '../../engine/property.ts';
+
+/** Coverage goals for Paxos. */
+const sometimes: Readonly<Record<string, Sometimes<PaxosHistory>>> = {
+  CHOSEN: { says: 'a value is chosen', test: (_, { chosen }) => chosen.length > 0 },
+  TWO: { says: 'two ballots are started', test: (_, { ballots }) => (ballots?.lower ?? null) !== null },
+  AGAIN: {
+    says: 'a value is chosen in two ballots',
+    test: (_, { chosen }) => new Set(chosen.map(({ n }) => n)).size > 1,
+  },
+};
 
 export const paxos = defineProtocol({
   id: 'paxos',

@@ -11,20 +11,43 @@ import { logClaims } from './claims.ts';
 import { client } from './client.ts';
 import { optimizedReplica } from './replica.ts';
 import { viewModel } from './view-model.ts';
-import { toleratedFaults } from '../kit/lies.ts';
+import { someCorrectServer, toleratedFaults } from '../kit/lies.ts';
 import { clientClaims, machineClaim, requestsOf, withConflictingReads } from '../kit/replicas.ts';
 import { history } from './history.ts';
 import { propertiesOf } from './properties.ts';
 import { scenarios } from './scenarios.ts';
-import { sometimes } from './sometimes.ts';
-import { onWire } from './state.ts';
+import { onWire, type ReplicaState } from './state.ts';
 import { switches } from './switches.ts';
 import { pseudocode } from './pseudocode.ts';
 import { refusesClient } from '../kit/client-facts.ts';
 import { fieldClaims } from '../kit/field-claims.ts';
-import { keyEvent, replicaFacts, valueOf, quorum } from './facts.ts';
+import { keyEvent, quorum, replicaFacts, valueOf } from './facts.ts';
 import { fields, fieldValues } from './fields.ts';
 import { verbs } from './verbs.ts';
+import { fingerprintOf } from '../../engine/fingerprint.ts';
+import type { Sometimes } from '../../engine/property.ts';
+
+/** What a search of PBFT should reach. If it never does, finding no violation says little. */
+const sometimes: Readonly<Record<string, Sometimes>> = {
+  EXECUTED: someCorrectServer<ReplicaState>(
+    'a correct replica executes a request',
+    ({ executed }) => executed > 0,
+  ),
+  'NEW-VIEW': someCorrectServer<ReplicaState>(
+    'a view change completes',
+    ({ view, active }) => active && view > 0,
+  ),
+  CARRIED: someCorrectServer<ReplicaState>(
+    'a prepared request is carried into a new view',
+    ({ orders, prepared }) =>
+      orders.some(({ n, view, request }) =>
+        prepared.some(
+          ({ says }) =>
+            says.n === n && says.view < view && fingerprintOf(says.request) === fingerprintOf(request),
+        ),
+      ),
+  ),
+};
 
 const cite = 'Castro & Liskov 1999';
 

@@ -8,7 +8,7 @@ import { defineProtocol } from '../kit/protocol.ts';
 import { withText } from '../kit/rule-text.ts';
 import { client } from './client.ts';
 import { hasDisruptiveServer } from './disruption.ts';
-import { history } from './history.ts';
+import { history, type RaftHistory } from './history.ts';
 import { isAdminCommand } from './admin-commands.ts';
 import { viewModel } from './view-model.ts';
 import { properties } from './properties.ts';
@@ -17,11 +17,19 @@ import { server } from './server.ts';
 import { storage, storageRules } from './storage.ts';
 import { storageText } from './text/storage.ts';
 import { switches } from './switches.ts';
-import { claims, commands, adminCommands, requests, verbs } from './vocabulary.ts';
-import { sometimes } from './sometimes.ts';
+import { adminCommands, claims, commands, requests, verbs } from './vocabulary.ts';
 import { readsByLog } from './shared-steps.ts';
 import { pseudocode } from './pseudocode.ts';
-import { isRefusal, keyEvent, serverFacts, committedLog, quorum } from './facts.ts';
+import { committedLog, isRefusal, keyEvent, quorum, serverFacts } from './facts.ts';
+import type { Sometimes } from '../../engine/property.ts';
+
+/** Coverage goals for Raft. */
+const sometimes: Readonly<Record<string, Sometimes<RaftHistory>>> = {
+  LED: { says: 'a leader is elected', test: (_, { leaderships }) => leaderships.length > 0 },
+  LED2: { says: 'leaders of two terms are elected', test: (_, { leaderships }) => leaderships.length > 1 },
+  COMMITTED: { says: 'an entry is committed', test: (_, { committed }) => committed.length > 0 },
+  EXECUTED: { says: 'an entry is executed', test: (_, { executed }) => executed.length > 0 },
+};
 
 export const raft = defineProtocol({
   id: 'raft',

@@ -1,6 +1,6 @@
 /** The view model of Tangaroa: like Raft's, with lazy votes and log hashes. */
 import { needsOf } from '../../engine/quorum.ts';
-import type { NodeDisplay, ViewModel, Quorum } from '../../engine/view-model.ts';
+import type { NodeDisplay, Quorum, ViewModel } from '../../engine/view-model.ts';
 import { listInWords } from '../../engine/words.ts';
 import { type Node, nodeOf, type World } from '../../engine/world.ts';
 import { declaredFacts } from '../../engine/declared-facts.ts';
@@ -10,13 +10,15 @@ import { clientFields } from '../kit/client-fields.ts';
 import { committedRow } from '../kit/committed.ts';
 import { fieldsFrom, noopsIn } from '../kit/replica-view-model.ts';
 import type { ServiceHistory } from '../kit/service.ts';
-import { entryLabel } from './words.ts';
 import { type Entry, names, type ServerState, type TangaroaBody } from './state.ts';
 import type { OwnViewModel } from '../kit/definition.ts';
 import { messageDisplayFrom, type MessageTable } from '../kit/message-display.ts';
 import { declaredLog } from '../kit/declared-display.ts';
 import { fields, fieldValues, shortHash } from './fields.ts';
-import { isRefusal, serverFacts, quorum } from './facts.ts';
+import { isRefusal, quorum, serverFacts } from './facts.ts';
+
+/** An entry's label. */
+const entryLabel = ({ command, noop }: Entry): string => (noop ? 'nothing' : command);
 
 const facts = declaredFacts({ server: serverFacts });
 

@@ -1,6 +1,17 @@
 /** What explanations and the lab say about this protocol. */
 import type { Teaching } from '../../engine/teaching.ts';
-import { limitation } from './limitation.ts';
+import { declaredFacts } from '../../engine/declared-facts.ts';
+import type { World } from '../../engine/world.ts';
+import { deafLeader } from '../kit/one-way-links.ts';
+import { replicaFacts } from './facts.ts';
+
+const facts = declaredFacts({ server: replicaFacts });
+
+/** The stall that one-way links to the primary cause. */
+function limitation(world: World): string | undefined {
+  const stall = deafLeader(facts, world);
+  return stall && `${stall} This is a limit of the protocol: backups suspect only a primary that is silent.`;
+}
 
 export const teaching: Teaching = {
   failureTimer: 'patience',

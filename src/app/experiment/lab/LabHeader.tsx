@@ -10,7 +10,7 @@ import { exerciseOfProtocol } from '../../shell/exercises.ts';
 import { Header } from '../../shell/Header.tsx';
 import { isCustom, type Lab, scenarioTitle } from './open-lab.ts';
 import { protocolGroups } from './protocol-groups.ts';
-import { ViolationStatus } from './ViolationStatus.tsx';
+import { useStore } from 'zustand';
 import './lab-header.css';
 
 interface LabHeaderProps {
@@ -101,5 +101,27 @@ export function LabHeader({
       }
       onHelp={page.handlers.onHelp}
     />
+  );
+}
+
+/** Says whether a safety property is violated, and lists them all on request. */
+function ViolationStatus({
+  player,
+  onOpen,
+}: {
+  readonly player: Player;
+  readonly onOpen: () => void;
+}): ReactElement {
+  const count = useStore(player.store, () => player.moment().broken.length);
+  return (
+    <Button
+      variant="quiet"
+      className={count > 0 ? 'lab-status bad' : 'lab-status'}
+      icon={count > 0 ? 'cross' : 'check'}
+      aria-haspopup="dialog"
+      onClick={onOpen}
+    >
+      {count === 0 ? 'No safety violation' : count === 1 ? '1 violation' : `${count} violations`}
+    </Button>
   );
 }

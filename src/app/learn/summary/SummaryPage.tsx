@@ -20,7 +20,6 @@ import { EditionNote } from '../../parts/stop/EditionNote.tsx';
 import { Header } from '../../shell/Header.tsx';
 import { writeRoute } from '../../../playback/links/route.ts';
 import { useTitle } from '../../parts/workbench/hooks.ts';
-import { UpNext } from './UpNext.tsx';
 import { MissedQuestion } from './MissedQuestion.tsx';
 import { lastMainStop } from '../../../course/lesson/stops.ts';
 import { stepHref } from '../reference/step-link.ts';
@@ -28,11 +27,30 @@ import { GoDeeper } from './GoDeeper.tsx';
 import { CourseEnd } from './CourseEnd.tsx';
 import { onwardFrom } from '../../parts/course/path-progress.ts';
 import { READ_ON } from '../../parts/stop/read-on.ts';
-import { type PathEnd, pathEndOf } from './path-end.ts';
-import { OnwardLink } from './OnwardLink.tsx';
+import { chooseCore, type PathEnd, pathEndOf } from './path-end.ts';
 import { goTo, useUnseen } from './useUnseen.ts';
+import type { LessonCard } from '../../../course/lesson/course/catalog.ts';
+import { formatMinutes } from '../../parts/course/duration.ts';
 import '../../parts/workbench/workbench.css';
 import './summary.css';
+
+/** Introduces the next lesson. */
+const UpNext = ({ next }: { readonly next: LessonCard }): ReactElement => (
+  <>
+    <p className="label">Up next</p>
+    <div className="summary-next">
+      <h2>{next.title}</h2>
+      <p>
+        {next.objective}. {formatMinutes(next.minutes)}
+      </p>
+    </div>
+    <p>
+      <a className="button button-default" href="#/">
+        All lessons
+      </a>
+    </p>
+  </>
+);
 
 const questionCount = (count: number): string =>
   `${['No', 'One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven', 'Eight', 'Nine'][count] ?? count} ${count === 1 ? 'question' : 'questions'}`;
@@ -201,5 +219,26 @@ export function SummaryPage({ lesson, protocol, beside }: LoadedLesson): ReactEl
         )}
       </nav>
     </div>
+  );
+}
+
+interface OnwardLinkProps {
+  readonly next: LessonCard | undefined;
+  /** Set if the lesson ends a learning path. */
+  readonly end: PathEnd | undefined;
+}
+
+/** The main button that leaves a lesson. */
+function OnwardLink({ next, end }: OnwardLinkProps): ReactElement {
+  const [core] = end?.restOfCore ?? [];
+  const lesson = next ?? core;
+  return (
+    <a
+      className="button button-primary"
+      href={lesson ? `#/lesson/${lesson.id}` : '#/'}
+      onClick={core && chooseCore}
+    >
+      {next ? 'Next lesson' : core ? 'Continue the course' : 'Home page'}
+    </a>
   );
 }

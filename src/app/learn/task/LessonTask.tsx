@@ -1,10 +1,10 @@
 /** A lesson's final task: the student makes moves in the figure until the goal holds. */
-import { type ReactElement, type ReactNode, useEffect, useId, useState, useMemo } from 'react';
+import { type ReactElement, type ReactNode, useEffect, useId, useMemo, useRef, useState } from 'react';
 import {
-  type OpenTask,
-  taskPicture,
   attemptStatus,
   openLessonTask,
+  type OpenTask,
+  taskPicture,
 } from '../../../course/lesson/task/task.ts';
 import { type Lesson, mainSteps } from '../../../course/lesson/lesson.ts';
 import { taskKey } from '../../../course/lesson/task/task-keys.ts';
@@ -19,7 +19,6 @@ import { EditionNote } from '../../parts/stop/EditionNote.tsx';
 import { InlineText } from '../../parts/stop/ProseView.tsx';
 import { taskPlayerFor } from './task-player.ts';
 import { plural } from '../../../engine/words.ts';
-import { TaskExplanation } from './TaskExplanation.tsx';
 import { takeHeldFocus } from '../../shell/focus.ts';
 import type { Player } from '../../../playback/player/player.ts';
 import { openMoves, taskRoute, useTaskAddress } from './task-address.ts';
@@ -32,6 +31,9 @@ import { useTaskState } from '../../parts/stop/task/useTaskState.ts';
 import { AttemptPanel } from '../../parts/stop/task/AttemptPanel.tsx';
 import { MoveList } from '../../parts/stop/task/MoveList.tsx';
 import { hideMarks } from '../../../playback/player/hide-marks.ts';
+import { ExplanationView } from '../../parts/explanation/ExplanationView.tsx';
+import { useExplanation } from '../../parts/explanation/useExplanation.ts';
+import { WhatHappened } from '../../parts/explanation/WhatHappened.tsx';
 import './task.css';
 
 interface LessonTaskProps {
@@ -148,5 +150,36 @@ function Game({
       />
       <Announcer player={controller} />
     </section>
+  );
+}
+
+interface TaskExplanationProps {
+  readonly player: Player;
+  /** The moment before the first move. */
+  readonly start: number;
+  readonly hasFailed: boolean;
+}
+
+/** Answers the reader's questions about a task's run, and lists the events of a failed attempt to ask about. */
+function TaskExplanation({ player, start, hasFailed }: TaskExplanationProps): ReactElement | null {
+  const current = useExplanation(player, start, 'questions');
+  const root = useRef<HTMLDivElement>(null);
+  const headline = current?.explanation.headline;
+  // On a phone it appears below the visible part of the text.
+  useEffect(() => {
+    if (headline !== undefined)
+      root.current!.querySelector('.explanation-reasons')!.scrollIntoView({ block: 'nearest' });
+  }, [headline]);
+  if (!current && !hasFailed) return null;
+  return (
+    <div ref={root} className="explanation-compact">
+      {current && <ExplanationView player={player} current={current} />}
+      {hasFailed && (
+        <>
+          <h2 className="label">What happened</h2>
+          <WhatHappened player={player} start={start} placeholder="No key event yet." isFixed />
+        </>
+      )}
+    </div>
   );
 }

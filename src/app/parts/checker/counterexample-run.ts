@@ -1,7 +1,7 @@
 /** Opens a counterexample as a run in the same way as its link, so that both show the same thing. */
 import type { Counterexample } from '../../../simulator/checker/search.ts';
 import { isListed } from '../../../simulator/checker/timed/listed-steps.ts';
-import { latest, type Run } from '../../../simulator/drivers/run.ts';
+import { act, latest, type Run } from '../../../simulator/drivers/run.ts';
 import { fingerprint } from '../../../engine/fingerprint.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
 import type { WrongStep } from '../../../engine/lemma.ts';
@@ -12,8 +12,23 @@ import type { SideRoute } from '../../../playback/links/pages.ts';
 import type { Player } from '../../../playback/player/player.ts';
 import { openRun } from '../../../playback/lab/open-run.ts';
 import type { Route } from '../../../playback/links/route.ts';
-import { replayWithRuleOn } from './replay-with-rule.ts';
 import { type RuleEffect, ruleEffectsOf } from '../workbench/rule-effects.ts';
+import { userActionsOf, writeUserActions } from '../../../simulator/timeline/user-actions.ts';
+import { ifPossible } from '../../../engine/impossible.ts';
+
+/**
+ * Replays a run's actions with the disabled rules switched back on. Applies the actions of `run` after moment `start`
+ * to `fresh` at the same times, skipping these rule switches and any action that is no longer possible. Returns the
+ * actions in URL encoding.
+ */
+function replayWithRuleOn(fresh: Run, run: Run, start: number, off: readonly string[]): string {
+  for (const { action, world } of run.branch.moments.slice(start + 1)) {
+    if (!action || (action.kind === 'switch' && !action.on && off.includes(action.rule))) continue;
+    // With the rule on, this message or timer may not exist.
+    ifPossible(() => act(fresh, action, 'user', Math.max(world.now, latest(fresh).world.now)));
+  }
+  return writeUserActions(latest(fresh).world.setup.cluster, userActionsOf(fresh.branch, start));
+}
 
 /** A replayed counterexample. */
 export interface FoundRun {

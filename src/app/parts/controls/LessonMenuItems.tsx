@@ -3,10 +3,13 @@ import type { ReactElement } from 'react';
 import { useStore } from 'zustand';
 import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import { MenuItem } from '../../../views/ui/Menu.tsx';
-import { ContinueInLab } from '../course/lazy-lab-link.ts';
 import { timelineCommand, timelineStore, toggleTimeline } from '../workbench/timeline-store.ts';
 import { EditItem } from './EditItem.tsx';
 import type { PageState } from './usePage.ts';
+import { lazyPart } from '../../../views/ui/lazy.tsx';
+
+/** Lazy because the link is compressed. */
+const ContinueInLab = lazyPart(async () => (await import('../course/ContinueInLab.tsx')).ContinueInLab);
 
 interface LessonMenuItemsProps {
   readonly lessonPlayer: LessonPlayer;

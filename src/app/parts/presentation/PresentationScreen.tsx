@@ -3,12 +3,13 @@ import {
   type CSSProperties,
   type PointerEvent as ReactPointerEvent,
   type ReactElement,
+  type ReactNode,
   use,
   useEffect,
   useRef,
 } from 'react';
 import { useStore } from 'zustand';
-import { type LessonPlayer } from '../../../playback/player/lesson-player.ts';
+import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import { OverlayScale } from '../../../views/ui/TopLayer.tsx';
 import type { Selection } from '../../../views/shared/input/selection.ts';
 import { useSize } from '../../../views/shared/drawing/size.ts';
@@ -16,12 +17,11 @@ import { magnificationOf } from '../workbench/magnification.ts';
 import { Announcer } from '../workbench/Announcer.tsx';
 import { PresentationEnd } from './PresentationEnd.tsx';
 import { isOver, turnEnd } from './presentation-keys.ts';
-import { type PresentationStore, pointerStore } from './presentation.ts';
+import { pointerStore, type PresentationStore } from './presentation.ts';
 import { SelectionMenu } from '../workbench/lazy-parts.ts';
 import { PhoneVotingContext } from './phone-voting.ts';
 import { SequenceContext, spokenSlide } from './sequence.ts';
 import { useStopView } from '../stop/useStopView.ts';
-import { ProjectedSlide } from './ProjectedSlide.tsx';
 import { layoutOf } from './projected-layout.ts';
 import { ProjectedStop } from './ProjectedStop.tsx';
 import { useVoteResults } from './vote-results.ts';
@@ -29,7 +29,11 @@ import { VoteResults } from './VoteResults.tsx';
 import { StopAnnouncer } from '../stop/StopAnnouncer.tsx';
 import { plain } from '../../../course/lesson/lesson.ts';
 import { endingFrom } from '../../../course/lesson/stops.ts';
+import type { StopQuestion } from '../../../playback/player/stop-view.ts';
+import { InlineText } from '../stop/ProseView.tsx';
+import { PresentationQuestion, type PresentationQuestionProps } from './PresentationQuestion.tsx';
 import './presentation.css';
+import './projected-slide.css';
 
 export interface PresentationScreenProps {
   readonly lessonPlayer: LessonPlayer;
@@ -188,4 +192,30 @@ function Pointer({ tool }: { readonly tool: string }): ReactElement | null {
   if (tool === 'none' || !at) return null;
   const style = { '--x': `${at[0] * 100}%`, '--y': `${at[1] * 100}%` } as CSSProperties;
   return <div className={`presentation-pointer presentation-${tool}`} style={style} aria-hidden="true" />;
+}
+
+interface ProjectedSlideProps extends Omit<PresentationQuestionProps, 'question'> {
+  readonly question: StopQuestion | undefined;
+  readonly children: ReactNode;
+}
+
+/** A lecture's slide on the projector. It has the whole screen, or makes room for its question below. */
+function ProjectedSlide({ question, children, ...voting }: ProjectedSlideProps): ReactElement {
+  return (
+    <div className="presentation-slide" data-asking={question !== undefined || undefined}>
+      <div>{children}</div>
+      {question && (
+        <div className="presentation-slide-question">
+          <PresentationQuestion {...voting} question={question} />
+          <div>
+            {question.state === 'answered' && question.prediction.why.length > 0 && (
+              <p className="presentation-why">
+                <InlineText text={question.prediction.why} />
+              </p>
+            )}
+          </div>
+        </div>
+      )}
+    </div>
+  );
 }

@@ -22,13 +22,12 @@ import { hasWidePair, ProjectedFigure } from './ProjectedFigure.tsx';
 import { ProjectedNarration } from './ProjectedNarration.tsx';
 import { isSpoken, layoutOf } from './projected-layout.ts';
 import { projectedPicture } from './projected-picture.ts';
-import { challengeAims, projectedWords } from './projected-words.ts';
+import { type ChallengeAim, challengeAims, projectedWords } from './projected-words.ts';
 import { propertyToExplain, ViolatedProperty } from './ViolatedProperty.tsx';
 import { useWhatIfCue } from './what-if-cue.ts';
 import { useTaskState } from '../stop/task/useTaskState.ts';
 import { Sentences } from '../stop/task/Sentences.tsx';
-import { ProjectedAim } from './ProjectedAim.tsx';
-import { anotherAttack, useChallengeLabel } from './projected-next.ts';
+import { ANOTHER_ATTACK, anotherAttack, useChallengeLabel } from './projected-next.ts';
 
 const ProjectedWhatIf = lazyPart(
   async () => (await import('../explanation/ProjectedWhatIf.tsx')).ProjectedWhatIf,
@@ -196,5 +195,36 @@ export function ProjectedStop(props: ProjectedStopProps): ReactElement {
         </RoomFor>
       )}
     </MarksContext>
+  );
+}
+
+interface ProjectedAimProps extends ChallengeAim {
+  readonly lang: string;
+  readonly onAnotherAttack?: (() => void) | undefined;
+}
+
+/** The words below the projector's picture in a challenge. */
+function ProjectedAim({
+  reason = [],
+  aim = [],
+  moves = [],
+  lang,
+  onAnotherAttack,
+}: ProjectedAimProps): ReactElement {
+  return (
+    <div className="presentation-challenge">
+      <div>
+        <MarksContext value={NO_MARKS}>
+          <Sentences of={reason} lang={lang} className="presentation-details" />
+          <Sentences of={aim} lang={lang} className="presentation-aim" />
+          <Sentences of={moves} lang={lang} className="presentation-details" />
+        </MarksContext>
+      </div>
+      {onAnotherAttack && (
+        <button type="button" className="presentation-action" aria-keyshortcuts="A" onClick={onAnotherAttack}>
+          {ANOTHER_ATTACK}
+        </button>
+      )}
+    </div>
   );
 }

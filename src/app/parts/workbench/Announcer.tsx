@@ -1,11 +1,12 @@
 /** Screen reader output: announces the last event when paused outside a stop. */
-import { type ReactElement, useEffect, useState, memo } from 'react';
+import { memo, type ReactElement, useEffect, useState } from 'react';
 import { usePlayer } from './hooks.ts';
 import { useNarration } from './useNarration.ts';
 import { useShownExplanation } from './shown-explanation.ts';
 import { isOffScript } from '../../../playback/player/position.ts';
 import { RunFailure, type RunFailureProps } from './RunFailure.tsx';
-import { SpokenDescription } from './SpokenDescription.tsx';
+import type { Player } from '../../../playback/player/player.ts';
+import { useShortcuts } from '../../shell/keyboard.ts';
 
 /** Announcements within this many ms are batched. */
 const BATCH = 500;
@@ -59,3 +60,24 @@ export const Announcer = memo(function Announcer({
     </>
   );
 });
+
+/** Speaks the description of the page's figures when M is pressed. */
+function SpokenDescription({ player }: { readonly player: Player }): ReactElement {
+  const [said, setSaid] = useState('');
+  const describe = (): void => {
+    setSaid('');
+    import('./Sentence.tsx').then(
+      ({ figuresInWords }) => requestAnimationFrame(() => setSaid(figuresInWords(player))),
+      () => setSaid('The description could not be loaded. Check your connection, and reload the page.'),
+    );
+  };
+  // A screen reader keeps the letters for itself while it browses.
+  useShortcuts([{ keys: ['M', 'Alt M'], does: 'Describe the figure to a screen reader', run: describe }]);
+  // The spoken text is cleared, or a closing dialog would have it spoken again.
+  useEffect(() => {
+    const clear = (): void => setSaid('');
+    document.addEventListener('focusin', clear);
+    return () => document.removeEventListener('focusin', clear);
+  }, []);
+  return <div role="status">{said}</div>;
+}

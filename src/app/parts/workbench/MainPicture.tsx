@@ -1,5 +1,5 @@
 /** Draws a player's moment as the network, the logs, the sequence diagram or a table, and hands the reader's input to that player. */
-import { type ReactElement, use, useMemo } from 'react';
+import { type CSSProperties, type ReactElement, type ReactNode, use, useMemo, useRef } from 'react';
 import type { Picture } from '../../../course/lesson/picture.ts';
 import { LINK_MOVES } from '../../../course/lesson/task/moves.ts';
 import { drawsLogs } from '../../../engine/view-model-parts.ts';
@@ -11,7 +11,6 @@ import { useMarks } from '../../../views/shared/subject/marks.ts';
 import { HidesPointers } from '../../../views/panels/logs/hides-pointers.ts';
 import { usePlayer, useQuorums } from './hooks.ts';
 import { MainPanel, QuorumOverlap, SequenceFigure, ValleyView } from './lazy-parts.ts';
-import { Enlarged } from './Enlarged.tsx';
 import { LogsFigure, NetworkFigure } from './NetworkFigure.tsx';
 import { partitionAction } from './partition.ts';
 import type { SequenceFigureProps } from './SequenceFigure.tsx';
@@ -19,6 +18,25 @@ import { press } from './press.ts';
 import { movesAllowedBy } from './task-input.ts';
 import { shownQuorums } from './shown-quorums.ts';
 import { HealInBar } from './heal-in-bar.ts';
+import { useSize } from '../../../views/shared/drawing/size.ts';
+
+/** The size of a figure on a laptop, in px. */
+const LAPTOP = { width: 880, height: 520 };
+
+/** Lays a figure out at no more than a laptop's size, and enlarges all of it to fill a larger screen. */
+function Enlarged({ children }: { readonly children: ReactNode }): ReactElement {
+  const root = useRef<HTMLDivElement>(null);
+  const { width, height } = useSize(root) ?? LAPTOP;
+  // In tenths, so that a line of text that comes and goes does not resize everything.
+  const by = Math.floor(10 * Math.min(width / LAPTOP.width, height / LAPTOP.height)) / 10;
+  return (
+    <div ref={root} className="enlarged">
+      <div className={by > 1 ? 'scaled' : undefined} style={{ '--by': Math.max(1, by) } as CSSProperties}>
+        {children}
+      </div>
+    </div>
+  );
+}
 
 export interface MainPictureProps extends SequenceFigureProps {
   readonly main: Picture;

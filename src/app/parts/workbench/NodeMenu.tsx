@@ -14,11 +14,26 @@ import { offersStrategies } from './fault-choices.ts';
 import { nodeActionsOf } from './node-actions.ts';
 import { isFocusFree } from '../../shell/focus.ts';
 import { LieChoices } from './LieChoices.tsx';
-import { whyNoMoves } from './why-no-moves.ts';
 import { firstLies, liarActions, liarInTask } from './liar.ts';
 import { ByzantineMenu } from './ByzantineMenu.tsx';
-import { WhyMenu, WhyButton } from './WhyMenu.tsx';
+import { WhyButton, WhyMenu } from './WhyMenu.tsx';
 import { NodeFaultsMenu } from './NodeFaultsMenu.tsx';
+import { TASK_MOVES } from '../../../course/lesson/language/actions.ts';
+import { allows, type Move } from '../../../course/lesson/task/moves.ts';
+import { refusalOf } from '../../../playback/player/task-transition.ts';
+
+/** Why a node's menu offers none of these moves. Undefined if it may still have settings, such as a clock's speed. */
+function whyNoMoves(player: Player, node: NodeId, moves: readonly Move[]): string | undefined {
+  const taskState = player.task();
+  if (!taskState) return undefined;
+  const { task } = taskState.challenge.weak;
+  const named = (task.only ?? []).map((kind) => TASK_MOVES[kind]);
+  if (named.some(({ isNamedOnly, isOnNode, sample }) => isNamedOnly && isOnNode && sample)) return undefined;
+  const reasons = moves
+    .filter((move) => allows(task, taskState.run.protocol, move))
+    .map((move) => refusalOf(taskState, move));
+  return reasons.find(Boolean) ?? `There is no move to make on ${node} now.`;
+}
 
 /** The most actions between Isolate and More. */
 const MAIN_ACTIONS = 2;

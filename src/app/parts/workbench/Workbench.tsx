@@ -1,22 +1,19 @@
 /**
  * A lesson's layout: the figure and a side column, and on request the timeline and the playback controls.
  */
-import { type ReactElement, type ReactNode } from 'react';
+import type { ReactElement, ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Picture } from '../../../course/lesson/picture.ts';
 import { MarksContext, NO_MARKS } from '../../../views/shared/subject/marks.ts';
 import type { Selection } from '../../../views/shared/input/selection.ts';
 import { SpaceTimeDiagram } from './SpaceTimeDiagram.tsx';
 import { ViolationBanner } from './ViolationBanner.tsx';
-import './workbench.css';
-import './phone-lesson.css';
-import { SelectionMenu, PictureSwitch } from './lazy-parts.ts';
+import { PictureSwitch, SelectionMenu } from './lazy-parts.ts';
 import { useMediaQuery } from '../../../views/ui/useMediaQuery.ts';
 import { lazyPart } from '../../../views/ui/lazy.tsx';
 import { usePictureChoice } from './picture-choice.ts';
-import { LessonHint } from './LessonHint.tsx';
 import { Button } from '../../../views/ui/Button.tsx';
-import { pressNode } from './fault-hints.ts';
+import { dragHint, pressNode } from './fault-hints.ts';
 import { timelineCommand, timelineStore, toggleTimeline } from './timeline-store.ts';
 import { Figure } from './Figure.tsx';
 import { type FigureView, titlesOf } from './figure-view.ts';
@@ -26,6 +23,10 @@ import { PairedDiagram } from './PairedDiagram.tsx';
 import { PairSwitch } from './RunSwitch.tsx';
 import { LessonUndo } from './UndoButtons.tsx';
 import { Announcer } from './Announcer.tsx';
+import type { Player } from '../../../playback/player/player.ts';
+import { isOffScript } from '../../../playback/player/position.ts';
+import './workbench.css';
+import './phone-lesson.css';
 
 const PlaybackControls = lazyPart(async () => (await import('./PlaybackControls.tsx')).PlaybackControls);
 
@@ -181,4 +182,24 @@ export function Workbench(props: WorkbenchProps): ReactElement {
     </div>
   );
   return <HealInBar value={barHeals}>{screen}</HealInBar>;
+}
+
+interface LessonHintProps {
+  readonly player: Player;
+  /** The run has no script to leave. */
+  readonly isUnscripted: boolean;
+  /** There is a node to click, and a fault there could teach something. Otherwise the line is empty, so that the picture keeps its size. */
+  readonly invitesFaults: boolean;
+}
+
+/** The line below a lesson's picture that tells a newcomer how to cause faults. */
+function LessonHint({ player, isUnscripted, invitesFaults }: LessonHintProps): ReactElement | null {
+  const isFree = useStore(player.store, isOffScript) || isUnscripted;
+  if (!invitesFaults) return null;
+  return (
+    <span>
+      {`${pressNode(player)} to ${isFree ? 'crash it' : 'see what a crash would do'}.`}
+      {isFree && <span className="figure-drag-hint"> {dragHint(player)}</span>}
+    </span>
+  );
 }

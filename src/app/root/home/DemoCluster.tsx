@@ -11,7 +11,24 @@ import { FigureDescription } from '../../parts/workbench/FigureDescription.tsx';
 import { usePlayer } from '../../parts/workbench/hooks.ts';
 import { SelectionMenu } from '../../parts/workbench/lazy-parts.ts';
 import { LogsFigure } from '../../parts/workbench/NetworkFigure.tsx';
-import { openDemoCluster } from './demo-cluster.ts';
+import { createPlayer, type Player } from '../../../playback/player/player.ts';
+import { workloadOf } from '../../../playback/lab/workload.ts';
+import { advance } from '../../../simulator/drivers/run.ts';
+import { openScenario } from '../../../playback/player/scenario.ts';
+
+/** Virtual ms to simulate so that a leader has been elected and has an entry. */
+const WARM_UP = 420;
+
+/** The home page's cluster. Opens the protocol's first scenario with one client, which keeps writing. */
+function openDemoCluster(protocol: Protocol): Player {
+  const scenario = protocol.scenarios[0]!;
+  const { run } = openScenario(protocol, { ...scenario, nodes: { ...scenario.nodes, client: 1 } });
+  const workload = workloadOf(protocol);
+  advance(run, WARM_UP, Infinity, workload);
+  const player = createPlayer(run);
+  player.store.setState({ workload });
+  return player;
+}
 
 const NO_QUORUMS = [] as const;
 

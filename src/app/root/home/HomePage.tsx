@@ -13,7 +13,6 @@ import { choosePath, chosenPath } from '../../parts/course/learning-path.ts';
 import { allProgress } from '../../parts/course/progress.ts';
 import { storedTasks } from '../../parts/course/solved-tasks.ts';
 import { mistakesIn } from '../../parts/course/answers.ts';
-import { BuildSection } from './BuildSection.tsx';
 import { CourseSection } from './CourseSection.tsx';
 import { ProgressControls } from './ProgressControls.tsx';
 import { resumption } from './resume.ts';
@@ -22,6 +21,8 @@ import { Featured } from './Featured.tsx';
 import { searchStore } from '../../shell/search-store.ts';
 import { LabSection } from './LabSection.tsx';
 import { DemoCluster } from './DemoCluster.tsx';
+import { BUILD_PAGES } from '../../learn/search/pages.ts';
+import { EXERCISE_TITLES } from '../../shell/exercises.ts';
 import './home.css';
 
 const FinishedPath = lazyPart(async () => (await import('./FinishedPath.tsx')).FinishedPath);
@@ -141,5 +142,28 @@ export function HomePage({ protocol, isAtCourse }: HomePageProps): ReactElement 
         <OfflineSection />
       </footer>
     </div>
+  );
+}
+
+/** The home page's links to the programming exercises. */
+function BuildSection(): ReactElement | null {
+  if (Object.keys(EXERCISE_TITLES).length === 0) return null;
+  return (
+    <section className="home-lab inverted" aria-labelledby="build-title">
+      <header>
+        <h2 id="build-title">Build it</h2>
+        <p className="aside">Write the protocol yourself, and watch the run that breaks it.</p>
+      </header>
+      <ul className="home-doors">
+        {BUILD_PAGES.map(({ title, says, href }) => (
+          <li key={title}>
+            <a href={href}>
+              <b>{title}</b>
+              <span>{says}</span>
+            </a>
+          </li>
+        ))}
+      </ul>
+    </section>
   );
 }

@@ -1,5 +1,5 @@
 /** What voting by phone adds to the audience's screen, and its shortcuts. */
-import { type ReactElement, useEffect, useState } from 'react';
+import { type ReactElement, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { voteKey } from '../../../playback/voting/phone.ts';
 import { PLAY_BY_PHONE, VOTE_BY_PHONE } from '../../parts/presentation/phone-voting.ts';
@@ -8,7 +8,6 @@ import { useShortcuts } from '../../shell/keyboard.ts';
 import { useTaskState } from '../../parts/stop/task/useTaskState.ts';
 import { attacksInWords } from './attacks/shown-attack.ts';
 import { useClassAttacks, useOfferToNext } from './attacks/useClassAttacks.ts';
-import { ClassDialog } from './ClassDialog.tsx';
 import { FaultPanel } from './FaultPanel.tsx';
 import { hostStore } from './host.ts';
 import { JoinPanel } from './JoinPanel.tsx';
@@ -17,6 +16,11 @@ import { useKeptPoll } from './useKeptPoll.ts';
 import { type ClassProps, usePoll } from './usePoll.ts';
 import { usePublishing } from './usePublishing.ts';
 import { useIsLastUsed, useTakeOver } from './last-used.ts';
+import { VotingDialog } from '../../parts/presentation/VotingDialog.tsx';
+import { AttackList } from './attacks/AttackList.tsx';
+import { isUnbroken } from './attacks/sent-challenge.ts';
+import { ClassControls } from './ClassControls.tsx';
+import { PastVotes } from './PastVotes.tsx';
 import '../../parts/presentation/phone-panel.css';
 
 export function ClassLayer({
@@ -115,5 +119,33 @@ export function ClassLayer({
       )}
       {isOpen && <ClassDialog {...props} onClose={() => setOpen(false)} onToggleResults={toggleResults} />}
     </>
+  );
+}
+
+interface ClassDialogProps extends ClassProps {
+  readonly onClose: () => void;
+  readonly onToggleResults: () => void;
+}
+
+/** The room's controls in a dialog. */
+function ClassDialog({ onClose, onToggleResults, ...props }: ClassDialogProps): ReactElement {
+  const controls = useRef<HTMLDivElement>(null);
+  // The dialog itself focuses Close, so Enter would dismiss it.
+  useEffect(() => controls.current?.querySelector<HTMLElement>('input, button')?.focus(), []);
+  useShortcuts([{ keys: ['I'], always: true, run: onToggleResults }], true);
+  const { lessonPlayer } = props;
+  const { room } = useStore(roomStore);
+  const attacks = useClassAttacks(lessonPlayer);
+  const { taskState } = useTaskState(lessonPlayer.player);
+  // The class sees this dialog, and must not read the attacks while it still looks for one.
+  const wins = taskState && !isUnbroken(taskState) ? attacks?.wins : undefined;
+  return (
+    <VotingDialog onClose={onClose}>
+      <div ref={controls}>
+        <ClassControls {...props} onDone={onClose} />
+      </div>
+      {wins?.[0] && <AttackList {...{ lessonPlayer, wins }} onPlay={onClose} />}
+      {!room && <PastVotes heading="h3" />}
+    </VotingDialog>
   );
 }

@@ -10,10 +10,10 @@ import { Button } from '../../../views/ui/Button.tsx';
 import { PhoneChallenge } from './attacks/PhoneChallenge.tsx';
 import { Exploration } from './Exploration.tsx';
 import { PhoneFigure } from './PhoneFigure.tsx';
-import { PhonePicture } from './PhonePicture.tsx';
 import { PhonePoll } from './PhonePoll.tsx';
 import { permissionAdvice } from './local-network.ts';
 import { UNREACHABLE } from '../../../playback/voting/connection.ts';
+import type { ClassScreen, RoomPicture } from '../../../playback/voting/messages.ts';
 
 interface PhoneScreenProps {
   readonly phone: Phone;
@@ -90,5 +90,32 @@ function ProjectorCopy({
         ))}
       </main>
     </>
+  );
+}
+
+interface PhonePictureProps {
+  readonly wanted: NonNullable<ClassScreen['picture']>;
+  /** It may still be that of an earlier slide. */
+  readonly received: RoomPicture | undefined;
+}
+
+/**
+ * The page or image of the current slide on a student's phone. Its text stands in for it until it arrives, and then
+ * stays for screen readers. The size is kept, so the options below do not move.
+ */
+function PhonePicture({ wanted: { id, aspect, text }, received }: PhonePictureProps): ReactElement {
+  const [broken, setBroken] = useState<string>();
+  const shown = received?.id === id && broken !== id ? received : undefined;
+  return (
+    <div className="phone-picture" style={{ aspectRatio: aspect }}>
+      {shown && <img src={`data:image/jpeg;base64,${shown.jpeg}`} alt="" onError={() => setBroken(id)} />}
+      <div className={shown && 'visually-hidden'}>
+        {text.split('\n').map((line, i) => (
+          <p key={i} dir="auto">
+            {line}
+          </p>
+        ))}
+      </div>
+    </div>
   );
 }

@@ -8,9 +8,23 @@ import { hasClassServer } from '../../shell/class-server.ts';
 import { EXERCISE_TITLES } from '../../shell/exercises.ts';
 import { Header } from '../../shell/Header.tsx';
 import { useTitle } from '../../parts/workbench/hooks.ts';
-import { FeaturedDemos } from './FeaturedDemos.tsx';
 import { LessonTools } from './LessonTools.tsx';
+import { DemoCard } from '../lectures/DemoCard.tsx';
+import { PresentLink } from '../lectures/PresentLink.tsx';
 import './teach.css';
+
+const featured = demos.filter(({ id }) => ['figure-8', 'paxos-phases', 'three-generals'].includes(id));
+
+/** A demonstration from each of three subjects, ready to present. */
+const FeaturedDemos = (): ReactElement => (
+  <ul className="demo-cards">
+    {featured.map((demo) => (
+      <DemoCard key={demo.id} demo={demo} isBrief>
+        <PresentLink lectureKey={demo.lesson.id} isPrimary={false} />
+      </DemoCard>
+    ))}
+  </ul>
+);
 
 /** Only a site with a class server has the code for votes. */
 const PastVotes =

@@ -1,5 +1,5 @@
 /** Goes through one test up to its first violation, since later steps may only be its consequences. */
-import type { RecordedCallEvent, RecordedChange, RecordedRun } from '../run.ts';
+import { type RecordedCallEvent, type RecordedChange, type RecordedRun, serverName } from '../run.ts';
 import { AppliedJudge } from './applied.ts';
 import { ElectionJudge } from './elections.ts';
 import { Examiner } from './examiner.ts';
@@ -9,7 +9,35 @@ import { HandlerDuties } from './handler-duties.ts';
 import type { Lapses } from './lapses.ts';
 import { blameSender } from './requests.ts';
 import { ReplicationJudge } from './replication.ts';
-import { judgeRestart } from './restart.ts';
+import { commonPrefix } from '../../../protocols/raft/lemmas/observation.ts';
+
+/** Judges the first state of a server. A save shows only when it saved, and a restart shows which fields it encoded. */
+function judgeRestart(
+  examiner: Examiner,
+  { node, state }: RecordedChange,
+  { previous, crashedAt }: ServerLife,
+): void {
+  const { findings, at } = examiner;
+  const after = examiner.server(state.currentTerm!, state.log, { votedFor: state.votedFor });
+  examiner.examine(node, {
+    rules: ['vote-is-saved', 'entries-are-saved'],
+    readings: [{ isRestart: true, after }],
+    related: [crashedAt],
+  });
+
+  // The lemma covers only what it acknowledged as a follower in its latest term.
+  if (!previous?.disk || findings.off.has('commit-is-known')) return;
+  const saved = examiner.log(previous.disk.log);
+  const index = commonPrefix(saved, after.log) + 1;
+  // The last save may not have been completed, so the commit must have come after it.
+  if (
+    previous.savedAt! > previous.changedAt! ||
+    index > Math.min(saved.length, previous.state?.commitIndex ?? 0)
+  )
+    return;
+  const says = `${serverName(node)} restarts without entry ${index}, which was committed and in its log when it last saved.`;
+  findings.add('violation', 'entries-are-saved', at, { says, index }, [previous.savedAt, crashedAt]);
+}
 
 const PROGRESS_EVERY = 5000;
 

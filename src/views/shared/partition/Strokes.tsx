@@ -1,14 +1,14 @@
 /** Pointer input on any figure: dragging creates a partition, and a click on the background is passed on. */
 import { type ReactElement, type RefObject, useState } from 'react';
 import type { NodeId, World } from '../../../engine/world.ts';
-import type { Point } from '../drawing/geometry.ts';
+import { pathThrough, type Point } from '../drawing/geometry.ts';
 import type { NetworkProps } from '../input/network-input.ts';
-import { CutGuide } from './CutGuide.tsx';
 import { CutPreview, type CutPreviewProps } from './CutPreview.tsx';
 import { cutBetween } from './cuts.ts';
-import { gestureOf, startsAlong, type Surface } from './gesture.ts';
+import { gestureOf, type GuidedCut, startsAlong, type Surface } from './gesture.ts';
 import { nodePlacesIn } from './node-places.ts';
 import { useStroke } from './useStroke.ts';
+import './partition.css';
 
 export interface StrokesProps extends Pick<NetworkProps, 'onPartition'>, Pick<Surface, 'guide' | 'rows'> {
   readonly root: RefObject<HTMLElement | null>;
@@ -62,5 +62,16 @@ export function Strokes({
       {guide && guide.lines.length > 0 && <CutGuide lines={guide.lines} />}
       {preview && <CutPreview {...preview} />}
     </>
+  );
+}
+
+/** The dashed lines along which the reader is invited to partition a figure. */
+function CutGuide({ lines }: Pick<GuidedCut, 'lines'>): ReactElement {
+  const path = lines.map((line) => pathThrough(line)).join('');
+  return (
+    <svg className="partition-layer cut-guide" aria-hidden="true">
+      <path className="cut-guide-halo" d={path} />
+      <path className="cut-guide-line" d={path} />
+    </svg>
   );
 }

@@ -4,14 +4,18 @@ import { messageOf } from '../../../../engine/words.ts';
 import type { BuildExercise, Stage } from '../../../../course/exercise/exercise.ts';
 import { normalized } from '../../../../course/exercise/sandbox/compile.ts';
 import { LIMITS } from '../../../../course/exercise/sandbox/limits.ts';
-import { unpackCode } from '../../../../playback/links/code-link.ts';
+import { packCode, unpackCode } from '../../../../playback/links/code-link.ts';
 import { MenuItem, MenuSeparator } from '../../../../views/ui/Menu.tsx';
 import { offersReferences } from '../references.ts';
 import { downloadCode, readCodeFile } from './code-file.ts';
 import { HistoryDialog } from './HistoryDialog.tsx';
 import { type Offer, OfferedCodeDialog, referenceOffer, starterOffer } from './OfferedCodeDialog.tsx';
-import { ShareCodeDialog } from './ShareCodeDialog.tsx';
 import type { WorkStore } from './work-store.ts';
+import { writeRoute } from '../../../../playback/links/route.ts';
+import { LONGEST_LINK } from '../../../../playback/links/short-link.ts';
+import { Dialog } from '../../../../views/ui/Dialog.tsx';
+import { CopyField } from '../../../parts/share/link/CopyField.tsx';
+import '../../../parts/share/share.css';
 
 function linkOffer(packed: string): Offer {
   const code = unpackCode(packed, LIMITS.source);
@@ -106,4 +110,40 @@ export function useCodeMenu(
     </>
   );
   return { items, dialogs, onOffer: setDialog };
+}
+
+interface Props {
+  /** The exercise and the stage. */
+  readonly path: readonly string[];
+  readonly code: string;
+  readonly onClose: () => void;
+}
+
+/** A link to a stage. It holds the student's code only on request. */
+function ShareCodeDialog({ path, code, onClose }: Props): ReactElement {
+  const [hasCode, setHasCode] = useState(false);
+  const hash = writeRoute({ page: 'build', path: hasCode ? [...path, packCode(code)] : path });
+  return (
+    <Dialog title="Share this stage" onClose={onClose}>
+      <label className="build-choice">
+        <input type="checkbox" checked={hasCode} onChange={({ target }) => setHasCode(target.checked)} />
+        Include my code
+      </label>
+      {hash.length > LONGEST_LINK ? (
+        <p role="alert">Your code is too long for a link. Use “Download code” and send the file.</p>
+      ) : (
+        <CopyField
+          label="Link"
+          says={
+            hasCode
+              ? 'Anyone with this link can read your code. Many courses forbid sharing solutions, so check your course’s rules.'
+              : 'It opens this stage, without your code.'
+          }
+          text={new URL(hash, location.href).href}
+          testid="build-link"
+          isFirst
+        />
+      )}
+    </Dialog>
+  );
 }

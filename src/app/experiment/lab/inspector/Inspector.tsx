@@ -7,9 +7,23 @@ import { Segmented } from '../../../../views/ui/Segmented.tsx';
 import { hasTimingFaults } from '../../../parts/workbench/fault-choices.ts';
 import { usePlayer } from '../../../parts/workbench/hooks.ts';
 import { RuleList } from '../../../parts/workbench/RuleCard.tsx';
-import { lastStepOf } from './last-step.ts';
 import { LiveAlgorithm } from './LiveAlgorithm.tsx';
+import type { RunEvent } from '../../../../engine/event.ts';
+import { type Branch, eventAt } from '../../../../simulator/timeline/timeline.ts';
 import './inspector.css';
+
+/** How many moments back a node's step is sought. */
+const LOOKBACK = 300;
+
+/** The node's latest step up to moment `index`. A crash ends what came before it. */
+function lastStepOf(branch: Branch, index: number, node: NodeId): RunEvent | undefined {
+  for (let at = index; at > Math.max(0, index - LOOKBACK); at--) {
+    const { fired, action } = branch.moments[at]!;
+    if (fired[0]?.node === node) return eventAt(branch, at);
+    if (action?.kind === 'crash' && action.node === node) break;
+  }
+  return undefined;
+}
 
 /** A line stays lit for at least this many ms, so that it can be read during playback. */
 const READING_MS = 600;

@@ -1,5 +1,5 @@
 /** The starting state in the setup form: a grid, a box to paste into, and whether the state can arise. */
-import { type ClipboardEvent, type ReactElement, useState } from 'react';
+import { type ClipboardEvent, type ReactElement, useId, useState } from 'react';
 import { plural } from '../../../../engine/words.ts';
 import { isBlank, rowName, sizeProblem } from '../../../../playback/lab/grid.ts';
 import type { Grid, StateModel } from '../../../../protocols/kit/states/model.ts';
@@ -7,10 +7,10 @@ import { Button } from '../../../../views/ui/Button.tsx';
 import { type DraftProps, typedGrid } from './draft.ts';
 import { Field } from './Field.tsx';
 import { MAX_PASTE, type Paste, readPaste } from './paste/read-paste.ts';
-import { PasteReadings } from './PasteReadings.tsx';
 import type { StateOrigin } from '../../../../playback/lab/reach-state.ts';
 import { PLAIN_TEXT, StateGrid } from './StateGrid.tsx';
 import { Verdict } from './Verdict.tsx';
+import type { PasteReading } from './paste/cells.ts';
 
 interface StateFieldsProps extends DraftProps {
   readonly model: StateModel;
@@ -132,5 +132,41 @@ export function StateFields({
         </Button>
       )}
     </fieldset>
+  );
+}
+
+interface PasteReadingsProps {
+  readonly readings: readonly PasteReading[];
+  readonly chosen: number;
+  readonly onChoose: (chosen: number) => void;
+}
+
+/** How pasted text was read: the notation, the other readings that fit, and what was assumed or left out. */
+function PasteReadings({ readings, chosen, onChoose }: PasteReadingsProps): ReactElement {
+  const group = useId();
+  const reading = readings[chosen];
+  return (
+    <div className="setup-readings" aria-live="polite">
+      {readings.length > 1 ? (
+        <fieldset>
+          <legend>Your text can be read in {readings.length} ways. Which do you mean?</legend>
+          {readings.map(({ label }, i) => (
+            <label key={label}>
+              <input type="radio" name={group} checked={i === chosen} onChange={() => onChoose(i)} />
+              {label}
+            </label>
+          ))}
+        </fieldset>
+      ) : (
+        reading?.label !== undefined && (
+          <p>
+            Read as <b>{reading.label}</b>.
+          </p>
+        )
+      )}
+      {reading?.notes.map((note) => (
+        <p key={note}>{note}</p>
+      ))}
+    </div>
   );
 }

@@ -1,5 +1,5 @@
 /** A whole lesson as one scrolling page, with its figures, notes and answers. */
-import { type ReactElement, useState } from 'react';
+import { type ReactElement, useEffect, useRef, useState } from 'react';
 import { course } from 'virtual:course';
 import { playLesson } from '../../../../course/lesson/playback/playback.ts';
 import { figuresIn, printedSteps } from '../../../../course/lesson/printed.ts';
@@ -11,11 +11,10 @@ import { chosenPath } from '../../../parts/course/learning-path.ts';
 import { onwardFrom } from '../../../parts/course/path-progress.ts';
 import { type RouteOf, writeRoute } from '../../../../playback/links/route.ts';
 import { jumpTo, ReferenceLayout } from '../ReferenceLayout.tsx';
-import { ArticleFigure, TaskFigure } from './ArticleFigure.tsx';
+import { ArticleFigure, type ArticleFigureProps, TaskFigure } from './ArticleFigure.tsx';
 import { ArticleIntro } from './ArticleIntro.tsx';
 import { ArticleSections } from './ArticleSections.tsx';
 import type { PlayedScript } from '../../../parts/stop/still-views.ts';
-import { FramedFigure } from './FramedFigure.tsx';
 import './article.css';
 
 const BUTTON = 'button button-default button-medium';
@@ -86,5 +85,29 @@ export function ArticlePage({
         </a>
       </p>
     </ReferenceLayout>
+  );
+}
+
+/** One figure alone, in the frame that a static page lays over its still picture. */
+function FramedFigure(props: ArticleFigureProps): ReactElement {
+  const root = useRef<HTMLElement>(null);
+  useEffect(() => {
+    // Null unless the page around it is of the same origin.
+    const frame = window.frameElement as HTMLElement | null;
+    if (!frame) return undefined;
+    const observer = new ResizeObserver(() => {
+      frame.style.height = `${root.current?.offsetHeight ?? 0}px`;
+      if (frame.hasAttribute('data-ready')) return;
+      frame.toggleAttribute('data-ready', true);
+      // The button that the reader pressed has gone with the still picture.
+      root.current!.querySelector<HTMLElement>('figcaption :is(button, a)')!.focus({ preventScroll: true });
+    });
+    observer.observe(root.current!);
+    return () => observer.disconnect();
+  }, []);
+  return (
+    <main ref={root} id="main" className="article-framed" lang={props.played.lesson.lang}>
+      <ArticleFigure {...props} isFramed isCover={Boolean(window.frameElement?.closest('.static-opening'))} />
+    </main>
   );
 }

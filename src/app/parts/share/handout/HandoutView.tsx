@@ -1,15 +1,75 @@
 /** A printable handout, paginated to fit both A4 and Letter. */
-import { type ReactElement, type RefObject, useCallback, useLayoutEffect, useRef, useState } from 'react';
+import {
+  type ReactElement,
+  type RefObject,
+  useCallback,
+  useEffect,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react';
 import { Button } from '../../../../views/ui/Button.tsx';
 import { themeStore } from '../../../shell/theme.ts';
 import { useTitle } from '../../workbench/hooks.ts';
 import { VARIANT_NAMES } from './variant.ts';
-import { VariantSwitches } from './VariantSwitches.tsx';
 import type { HandoutPart, PendingPart } from './part.tsx';
 import { Measure, PartView } from './Sheets.tsx';
-import { useDrawnParts } from './useDrawnParts.ts';
 import type { VariantChoice } from './useVariant.ts';
+import { Switch } from '../../../../views/ui/Switch.tsx';
+import { messageOf } from '../../../../engine/words.ts';
 import './handout.css';
+
+interface DrawnParts {
+  /** Undefined until every figure is drawn. */
+  readonly parts?: readonly HandoutPart[];
+  readonly drawn: number;
+  readonly failed?: string;
+}
+
+/**
+ * Draws a handout's figures one after the other. Never returns the parts of an earlier `pending`, which may have had
+ * the answers.
+ */
+function useDrawnParts(pending: readonly PendingPart[]): DrawnParts {
+  const [state, setState] = useState<DrawnParts & { readonly of: unknown }>();
+  useEffect(() => {
+    let isOpen = true;
+    const report = (now: DrawnParts): void => {
+      if (isOpen) setState({ ...now, of: pending });
+    };
+    const drawAll = async (): Promise<void> => {
+      const parts: HandoutPart[] = [];
+      let drawn = 0;
+      for (const part of pending) {
+        if (!isOpen) return;
+        parts.push(typeof part === 'function' ? await part() : part);
+        if (typeof part === 'function') report({ drawn: ++drawn });
+      }
+      report({ drawn, parts });
+    };
+    drawAll().catch((error: unknown) => report({ drawn: 0, failed: messageOf(error) }));
+    return () => {
+      isOpen = false;
+    };
+  }, [pending]);
+  return state?.of === pending ? state : { drawn: 0 };
+}
+
+/** The switch for a handout's answers. Speaker notes give answers away, so they bring the answers with them. */
+const VariantSwitches = ({ variant, choose }: VariantChoice): ReactElement => (
+  <>
+    <Switch
+      label="Answers"
+      on={variant !== 'questions'}
+      onSwitch={(on) => choose(on ? 'answers' : 'questions')}
+    />
+    <Switch
+      label="Speaker notes"
+      on={variant === 'notes'}
+      onSwitch={(on) => choose(on ? 'notes' : 'answers')}
+    />
+  </>
+);
 
 interface HandoutViewProps {
   readonly about: { readonly title: string; readonly lang: string };

@@ -2,8 +2,17 @@
 import { type KeyboardEvent, type ReactElement, useEffect, useRef } from 'react';
 import { useStableCallback } from '../../../../views/shared/drawing/memo.ts';
 import type { ListedStep, StepMark } from './listed-step.ts';
-import { scrollWithin } from './scroll-within.ts';
 import './step-list.css';
+
+/** Scrolls an element into view within its panel. `scrollIntoView` would also move the page, and with it the figure. */
+function scrollWithin(element: Element): void {
+  let panel = element.parentElement;
+  while (panel && !/auto|scroll/.test(getComputedStyle(panel).overflowY)) panel = panel.parentElement;
+  if (!panel || panel === document.documentElement || panel === document.body) return;
+  const [inner, outer] = [element.getBoundingClientRect(), panel.getBoundingClientRect()];
+  // An element that is taller than the panel shows its top.
+  panel.scrollTop += Math.min(inner.top - outer.top, Math.max(0, inner.bottom - outer.bottom));
+}
 
 const MARK_LABELS: Readonly<Record<StepMark, string>> = {
   evidence: 'Evidence',

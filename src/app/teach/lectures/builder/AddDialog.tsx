@@ -12,9 +12,24 @@ import { DemoCard } from '../DemoCard.tsx';
 import { StepFinder } from '../StepFinder.tsx';
 import { phraseOf } from '../suggestions/slides.ts';
 import { AddPart } from './AddPart.tsx';
-import { lessonsFor, stepsItem } from './step-item.ts';
 import { accept, SuggestedDemos, type SuggestionsProps } from './SuggestedDemos.tsx';
 import { hasDemo } from './useSuggestions.ts';
+import { type Lecture, type LectureItem, newItem } from '../../../../course/lecture/lecture.ts';
+import { isOwn } from '../../../../course/lesson/ids/id.ts';
+import { ownLesson } from '../../../parts/own-lessons/own-lessons.ts';
+
+/** A lesson is added without its optional steps. One step's title is copied, so that it can still be named if it disappears. */
+function stepsItem(found: readonly SearchItem[]): LectureItem {
+  const [{ lesson, step, title }] = found as [SearchItem];
+  const last = found.findLast(({ isOptional }) => !isOptional)?.step ?? step;
+  return { ...newItem('step', `${lesson}/${step}`), ...(last === step ? { title } : { to: last }) };
+}
+
+/** The text of the step's lesson, if it is the user's own. */
+async function lessonsFor({ lesson }: SearchItem): Promise<Lecture['lessons'] | undefined> {
+  const own = isOwn(lesson!) ? await ownLesson(lesson!) : undefined;
+  return own && { [lesson!]: own.markdown };
+}
 
 /** A demonstration is also found through this many of the best lessons. */
 const BEST_LESSONS = 2;

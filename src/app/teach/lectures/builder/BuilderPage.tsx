@@ -29,7 +29,6 @@ import { isUnsavedLecture } from '../storage/saved-lectures.ts';
 import { useAsync } from '../../../shell/useAsync.ts';
 import { AddDialog } from './AddDialog.tsx';
 import { ChangesNotice } from './ChangesNotice.tsx';
-import { ConflictNotice } from './ConflictNotice.tsx';
 import { type LectureDraft, openDraft } from './draft.ts';
 import { ItemForm } from './ItemForm.tsx';
 import { ItemList } from './ItemList.tsx';
@@ -229,5 +228,28 @@ function Builder({
         />
       )}
     </div>
+  );
+}
+
+/** Says what two tabs changed at the same time, and where both versions are. */
+function ConflictNotice({ draft: { store } }: { readonly draft: LectureDraft }): ReactElement | null {
+  const { lecture, conflicts } = useStore(store);
+  const messages = new Set(
+    conflicts.flatMap((conflict) => {
+      if (typeof conflict === 'string')
+        return `Another tab also changed the lecture’s ${conflict}. It now contains both versions.`;
+      const number = lecture.items.findIndex(({ id }) => id === conflict.copy) + 1;
+      return number === 0
+        ? []
+        : `Another tab changed the same item. Both versions were kept, and the second is item ${number}. Delete the one that you do not need.`;
+    }),
+  );
+  if (messages.size === 0) return null;
+  return (
+    <Notice tone="gold" onDismiss={() => store.setState({ conflicts: [] })}>
+      {[...messages].map((message) => (
+        <p key={message}>{message}</p>
+      ))}
+    </Notice>
   );
 }

@@ -1,5 +1,5 @@
 /** The fields of the selected item, and its preview. */
-import { type ClipboardEvent, type ReactElement, type ReactNode, useRef, useState } from 'react';
+import { type ClipboardEvent, type ReactElement, type ReactNode, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { withItemChanged } from '../../../../course/lecture/edits.ts';
 import {
@@ -27,8 +27,29 @@ import { EditSource } from './EditSource.tsx';
 import { PassageRange, PassageSentences } from './PassageFields.tsx';
 import { QuestionList } from './QuestionList.tsx';
 import { TargetFields } from './TargetFields.tsx';
-import { useDividedText } from './useDividedText.ts';
 import type { ItemActions } from './useItemActions.ts';
+import { type DividedText, divideText, joinText } from '../../../../course/lecture/question-edits.ts';
+
+/**
+ * An item's text without its questions, which have a form of their own. Returns the parts, and a function that gives
+ * the item's text after a change to them.
+ */
+function useDividedText({
+  kind,
+  text,
+}: LectureItem): readonly [DividedText, (change: Partial<DividedText>) => string] {
+  // Dividing the text again could close a fence or take out a block, which must not happen under the cursor.
+  const [typed, setTyped] = useState<{ readonly text: string; readonly parts: DividedText }>();
+  const divided = useMemo(() => divideText({ kind, text }), [kind, text]);
+  const parts = typed?.text === text ? typed.parts : divided;
+  function textWith(change: Partial<DividedText>): string {
+    const changed = { ...parts, ...change };
+    const joined = joinText(changed);
+    setTyped({ text: joined, parts: changed });
+    return joined;
+  }
+  return [parts, textWith];
+}
 
 interface ItemFormProps {
   readonly draft: LectureDraft;

@@ -2,7 +2,7 @@
 import { messageOf } from '../../../../engine/words.ts';
 import { canAsk, type ItemKind, type Lecture, type LectureItem } from '../../../../course/lecture/lecture.ts';
 import { splitNotes } from '../../../../course/lecture/private-notes.ts';
-import { readSlideText } from '../../../../course/lecture/slide-text.ts';
+import { readSlideText, type SlideText } from '../../../../course/lecture/slide-text.ts';
 import {
   type Block,
   plain,
@@ -12,13 +12,36 @@ import {
 } from '../../../../course/lesson/lesson.ts';
 import { phoneSeconds } from '../../../../course/lesson/teaching-time.ts';
 import { partsOf } from './item-parts.ts';
-import { warningsOf } from './item-warnings.ts';
 import { keptStops, secondsOf } from './load-passage.ts';
 import { blankTarget, type LoadedTarget, loadTargets } from './load-target.ts';
 import { withQuestions } from './own-questions.ts';
 import { answersProse } from './problem-prose.ts';
 import { withVariantsApart } from './question-variants.ts';
 import { withTopics } from '../../../../course/lesson/default-pictures.ts';
+import { questionBlocksIn } from '../../../../course/lecture/question-blocks.ts';
+import type { Problem } from '../../../../course/lesson/problem.ts';
+
+const said = ({ message, hint }: Problem): string => `${message}${hint === undefined ? '' : `; ${hint}`}.`;
+
+/**
+ * Words the problems in an item's text and notes for the builder. The builder does not show a question's lines, so a
+ * problem in one names the question instead.
+ */
+function warningsOf(
+  field: 'Text' | 'Notes',
+  { problems, notices }: Pick<SlideText, 'problems' | 'notices'>,
+  textWithQuestions = '',
+): readonly string[] {
+  const blocks = questionBlocksIn(textWithQuestions);
+  return [...problems, ...notices].map((problem) => {
+    const { line } = problem;
+    const number = 1 + blocks.findIndex(({ start, lines }) => line > start && line <= start + lines.length);
+    if (number === 0) return `${field}, line ${line}: ${said(problem)}`;
+    return problems.includes(problem)
+      ? `Question ${number} is not asked: ${said(problem)} Edit question can correct it.`
+      : `Question ${number}: ${said(problem)}`;
+  });
+}
 
 export interface LoadedItem {
   readonly item: LectureItem;
