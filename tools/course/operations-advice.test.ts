@@ -1,6 +1,6 @@
 /** A passage that names a procedure which can lose a real cluster's data also names what makes it safe. */
 import { describe, expect, it } from 'vitest';
-import { lessonCalled } from '../../src/app/parts/course/load-lesson.ts';
+import { lessonCalled } from '../../src/stored/editions/lesson-called.ts';
 
 const SAFEGUARDS: readonly (readonly [risk: string, procedure: RegExp, safeguard: RegExp])[] = [
   [

@@ -1,14 +1,11 @@
 /** Lists how the questions of each step and demonstration have changed from one edition to a later one. */
 import { currentQuestion } from '../../src/stored/ids/redirects.ts';
-import {
-  currentPlace,
-  releasedOutlines,
-  releasesWithLectures,
-} from '../../src/stored/editions/released-steps.ts';
+import { currentPlace, releasedOutlines } from '../../src/stored/editions/released-steps.ts';
 import type { QuestionChange } from '../../src/stored/editions/step-outline.ts';
 import type { Demo } from '../../src/course/lesson/course/demo.ts';
 import type { Lesson } from '../../src/course/lesson/lesson.ts';
 import { outlinedDemos, outlinedSteps } from '../release/archive.ts';
+import { WITH_LECTURES } from '../../src/stored/editions/releases.ts';
 
 interface AskingItem {
   readonly release?: string;
@@ -19,7 +16,7 @@ interface AskingItem {
 
 /** Oldest first. Loaded up front, because Vite's module runner allows no imports once this module has run. */
 const released: AskingItem[] = [];
-for (const release of Object.keys(releasesWithLectures))
+for (const release of WITH_LECTURES.toReversed())
   for (const kind of ['step', 'demo'])
     for (const { id: target, asks } of await releasedOutlines(kind, release))
       released.push({

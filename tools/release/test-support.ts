@@ -4,7 +4,6 @@ import { openLesson } from '../../src/stored/links/open-lesson.ts';
 import { adoptBranches } from '../../src/app/parts/share/link/branches.ts';
 import { unpack } from '../../src/playback/links/short-link.ts';
 import { readRoute, type Route } from '../../src/playback/links/route.ts';
-import type { LessonSource } from '../../src/stored/links/lesson-source.ts';
 import { plainId } from '../../src/course/lesson/ids/id.ts';
 import type { Lesson } from '../../src/course/lesson/lesson.ts';
 import { parseLesson } from '../../src/course/lesson/parser/parse.ts';
@@ -16,6 +15,7 @@ import {
 } from '../../src/playback/player/lesson-player.ts';
 import { allProtocols } from '../../src/protocols/index.ts';
 import { lessonsOnFile } from '../course/lessons-on-file.ts';
+import type { LessonSource } from '../../src/stored/editions/lesson-called.ts';
 
 export const protocols = await allProtocols();
 

@@ -4,10 +4,10 @@ import { loadLesson } from '../../src/app/parts/course/load-lesson.ts';
 import type { LessonRoute } from '../../src/stored/links/open-lesson.ts';
 import { readEmbedParams } from '../../src/app/teach/embed/address.ts';
 import type { EmbeddedProgress } from '../../src/app/teach/embed/embedded-view.ts';
-import { withFrameEdition } from '../../src/app/teach/embed/frame-edition.ts';
 import { type LessonFrame, lessonFrame } from '../../src/app/teach/embed/lesson-frame.ts';
 import { readRoute } from '../../src/playback/links/route.ts';
 import type { LessonPlayer } from '../../src/playback/player/lesson-player.ts';
+import { restoreFrameLink } from '../../src/stored/links/restore-link.ts';
 
 const ignore = (): void => undefined;
 
@@ -16,7 +16,7 @@ export async function openFrame(address: string, state?: unknown): Promise<Lesso
   vi.stubGlobal('document', { documentElement: { dataset: { embed: 'splice' } } });
   const params = readEmbedParams(`https://example.org/${address}`);
   const wanted = readRoute(new URL(params.address).hash) as LessonRoute;
-  const { loaded, route } = (await loadLesson(await withFrameEdition(wanted, params)))!;
+  const { loaded, route } = (await loadLesson(await restoreFrameLink(wanted, params)))!;
   const frame = lessonFrame(loaded, route as LessonRoute, params);
   const { embedded } = frame;
   embedded.listen(ignore, ignore);

@@ -12,13 +12,14 @@ import { type LoadedLesson, loadForHome } from '../parts/course/loaded-lesson.ts
 import { placeIn } from '../parts/course/progress.ts';
 import { isPresenting } from '../shell/presenting.ts';
 import { readRoute, type Route, type RouteOf } from '../../playback/links/route.ts';
-import { type AnyLessonRoute, loadLesson } from '../parts/course/load-lesson.ts';
+import { loadLesson } from '../parts/course/load-lesson.ts';
 import { searchStore } from '../shell/search-store.ts';
 import { BackupContext } from '../shell/backup-context.ts';
 import { saveFailed } from '../shell/local-storage.ts';
 import { PhoneVotingContext } from '../parts/presentation/phone-voting.ts';
 import { phoneVoting } from './lazy-voting.ts';
 import { ShareContext } from '../parts/dialogs/share-context.ts';
+import { type AnyLessonRoute, restoreFrameLink } from '../../stored/links/restore-link.ts';
 
 type LessonPageOf<Of> = Fetched<LoadedLesson & { readonly route: Of }>;
 
@@ -105,7 +106,8 @@ function HomeLoader({ isAtCourse }: { readonly isAtCourse: boolean }): ReactElem
 /** A frame opens its edition. Elsewhere a reopened lesson resumes at the saved position, unless it is presented. */
 async function opening(route: AnyLessonRoute): Promise<AnyLessonRoute> {
   if (route.page !== 'lesson') return route;
-  if (isFramed()) return await (await import('../teach/embed/frame-edition.ts')).withFrameEdition(route);
+  if (isFramed())
+    return await restoreFrameLink(route, (await import('../teach/embed/frame.ts')).embedFrame());
   const isAnywhere = route.step === undefined && !isPresenting();
   const at = isAnywhere ? readRoute(placeIn(route.lesson) ?? '') : route;
   return at.page === 'lesson' && at !== route ? { ...at, isResumed: true } : route;

@@ -3,7 +3,6 @@ import { type ComponentType, type ReactElement, useEffect } from 'react';
 import type { Protocol } from '../../engine/protocol.ts';
 import { protocols } from '../../protocols/index.ts';
 import { fetched, lazyPart, Loading } from '../../views/ui/lazy.tsx';
-import type { AnyLessonRoute } from '../parts/course/load-lesson.ts';
 import { loadWithFigure } from '../parts/course/loaded-lesson.ts';
 import { type SideTools, SideToolsContext } from '../experiment/lab/side-tools.ts';
 import type { Protocols } from '../experiment/side-by-side/SideBySidePage.tsx';
@@ -15,6 +14,7 @@ import { storeOffline } from '../shell/offline.ts';
 import { partsUsedAt } from './offline-parts.ts';
 import { leaveCacheToJoin } from './uncached-join.ts';
 import { ClientsApart } from '../../views/figures/network/clients-apart.ts';
+import type { AnyLessonRoute } from '../../stored/links/restore-link.ts';
 
 const SideBySidePage = fetched(
   async () => (await import('../experiment/side-by-side/SideBySidePage.tsx')).SideBySidePage,

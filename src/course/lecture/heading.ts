@@ -5,7 +5,7 @@ import { parsePlannedTime } from '../lesson/parser/planned-time.ts';
 import { plainSpaces } from '../lesson/parser/typography.ts';
 import type { Report } from '../lesson/problem.ts';
 import { derivedId, isFromLesson, LAYOUTS, type LectureItem } from './lecture.ts';
-import { readRelease, releaseFor } from './releases.ts';
+import { readRelease } from './releases.ts';
 
 const MARKER = /^\s*(?:(?:##|＃＃)(?!#)|#\s)\s*/;
 const TARGETS = ['demo', 'step', 'lab', 'practice', 'page'] as const;
@@ -55,7 +55,7 @@ export function readItemHeading(written: string, line: number, report: Report): 
     id: id && isId(id.value) ? id.value : '',
     kind: kind ?? 'slide',
     target: kind ? targetOf(kind, named[kind]!.value) : '',
-    ...(release && { release: releaseFor(kind, release) }),
+    ...(release && { release }),
     ...(hasRelease && named.was && { was: named.was.value }),
     ...(hasRelease && named.from && { from: placeOf(named.from.value) }),
     ...(hasRelease && named.to && { to: placeOf(named.to.value) }),

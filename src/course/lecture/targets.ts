@@ -1,5 +1,4 @@
 /** Finds the step or practice problem that an item refers to. Each function throws an error for the author if there is none. */
-import { currentStepIds } from '../../stored/editions/released-steps.ts';
 import { didYouMean } from '../../engine/spelling.ts';
 import { budgets, type TimedLesson } from '../lesson/budgets.ts';
 import { isKindId, isSeed, type KindId, kindIds, MAX_SEED } from '../practice/catalog.ts';
@@ -10,12 +9,12 @@ export interface LessonLibrary<L extends TimedLesson> {
   readonly load: (id: string) => Promise<L>;
 }
 
-/** Finds the step that now has the content which the item named in its release. */
+/** `target` is `lesson/step`, in the library's ids. */
 export async function findStep<L extends TimedLesson>(
-  { target, release }: Pick<LectureItem, 'target' | 'release'>,
+  target: string,
   { ids, load }: LessonLibrary<L>,
 ): Promise<{ readonly lesson: L; readonly index: number; readonly seconds: number }> {
-  const [id, step] = currentStepIds(target.slice(0, 200), release);
+  const [id = '', step = ''] = target.slice(0, 200).split('/');
   if (!ids.includes(id))
     throw new Error(`there is no lesson "${id}"; ${didYouMean(id, ids) ?? 'replace or remove this item'}`);
   const lesson = await load(id);

@@ -1,10 +1,9 @@
 /** Checks a lecture file: its syntax, its slides and everything that it refers to. */
 import { openLabMoment } from '../../stored/links/lab-moment.ts';
-import { releasedOutline, UNRECORDED } from '../../stored/editions/released-steps.ts';
+import { currentPlace, releasedOutline } from '../../stored/editions/released-steps.ts';
 import { type LessonOutline, outlineOf } from '../../stored/editions/step-outline.ts';
 import { CURRENT_RELEASE } from '../../course/lesson/course/version.ts';
 import { changesIn } from '../../stored/lectures/changes.ts';
-import { withInferredReleases } from '../../course/lecture/releases.ts';
 import { messageOf, plural } from '../../engine/words.ts';
 import {
   canAsk,
@@ -29,6 +28,8 @@ import { protocolCalled } from '../../protocols/index.ts';
 import { checkDecks } from './check-decks.ts';
 import { EXIT } from './command.ts';
 import { type DeckFile, type DeckOpener, decksAmong } from './deck-file.ts';
+import { UNRECORDED } from '../../stored/editions/releases.ts';
+import { restoreLecture } from '../../stored/lectures/restore-lecture.ts';
 
 /** The lessons that a lecture may use, by id. Each is read only if it is needed. */
 export type KnownLessons = ReadonlyMap<string, () => LessonOutline>;
@@ -114,7 +115,7 @@ async function checkTarget(
     return { seconds: released.seconds };
   }
   if (kind === 'step') {
-    const { lesson, index } = await findStep(item, lessons);
+    const { lesson, index } = await findStep(currentPlace(item), lessons);
     return checkPassage(item, lesson, lesson.steps[index]!.id);
   }
   if (kind === 'demo') return checkPassage(item, await library.load(DEMO_PREFIX + target));
@@ -161,7 +162,7 @@ export async function checkLecture(
       summary: '',
       exitCode: EXIT.invalid,
     };
-  const lecture = await withInferredReleases(written);
+  const lecture = await restoreLecture(written);
   const library = libraryOf(lecture, known);
   const { decks, problems: ofDecks } = await checkDecks(sections, openDeck);
   const problems = [...syntax, ...ofDecks];

@@ -1,5 +1,4 @@
 /** Builds a run from a URL's scenario, seed, options and user actions. */
-import { correctionNotice, FORMER_SEEDS } from '../../stored/links/corrections.ts';
 import { atOnce, growing, MOST_MOMENTS, type Replay, replaying } from '../../simulator/drivers/replay.ts';
 import { latest, type Run } from '../../simulator/drivers/run.ts';
 import { splitScenarioActions } from '../../simulator/drivers/scenario-actions.ts';
@@ -73,8 +72,7 @@ export function* opening(protocol: Protocol, params: RunParams): Replay<OpenRun>
   if (!wanted && params.scenario !== '')
     warnings.push(`There is no scenario “${params.scenario.slice(0, 40)}”, so the default one is shown.`);
   const scenario = wanted ?? protocol.scenarios[0]!;
-  const former = params.userActions || params.at ? FORMER_SEEDS[`${protocol.id}/${scenario.id}`] : undefined;
-  const seed = params.seed ?? former ?? scenario.seed ?? 1;
+  const seed = params.seed ?? scenario.seed ?? 1;
   const choice = choiceFor(protocol, scenario, params.options);
   warnings.push(...choice.warnings);
   let { options } = choice;
@@ -119,12 +117,6 @@ export const originNotices = (origin: OpenRun['origin']): readonly string[] =>
       ]
     : [];
 
-/** A notice if the link replays a run of a protocol that has changed since; none for a link that only names a scenario. */
-export function revisionNotices(run: Run, { userActions, at, rev }: RunParams): readonly string[] {
-  const notice = userActions || at ? correctionNotice(run.protocol, rev, latest(run).world) : undefined;
-  return notice === undefined ? [] : [notice];
-}
-
 /** Opens a run without pausing. */
 export const openRun = (protocol: Protocol, params: RunParams): OpenRun => atOnce(opening(protocol, params));
 
@@ -151,11 +143,7 @@ export function* openingPlayer(
   if (params.why) player.store.setState({ why: params.why });
   return {
     ...opened,
-    warnings: [
-      ...revisionNotices(run, params),
-      ...warnings,
-      ...(warning === undefined ? [] : [partialReplayWarning(warning)]),
-    ],
+    warnings: [...warnings, ...(warning === undefined ? [] : [partialReplayWarning(warning)])],
     player,
   };
 }

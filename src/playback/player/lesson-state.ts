@@ -20,7 +20,7 @@ const whatIf = v.object({ from: upTo(1e7), deeds: short(64_000) });
 const picks = v.pipe(v.record(v.string(), v.pipe(v.array(upTo(100)), v.readonly())), v.readonly());
 
 /** The stop, what-if branch, playhead and answers. */
-const stateSchema = v.object({
+export const lessonStateSchema = v.object({
   cue: upTo(1e5),
   moving: v.boolean(),
   /** Null on script. */
@@ -48,7 +48,7 @@ const stateSchema = v.object({
   /** During playback, this tells a jump from the passing of time. */
   transitions: v.optional(v.number()),
 });
-export type SavedLessonState = Readonly<v.InferOutput<typeof stateSchema>>;
+export type SavedLessonState = Readonly<v.InferOutput<typeof lessonStateSchema>>;
 
 const savedWhatIf = ({ from, userActions = '' }: WrittenTrack): SavedLessonState['whatIf'] =>
   from === undefined ? null : { from, deeds: userActions };
@@ -90,14 +90,14 @@ export function lessonStateKey({ index, besideIndex, replayed, t, ...rest }: Sav
 
 /** Validates an untrusted state for a lesson with `cues` stops; undefined if it is invalid. */
 export function readLessonState(data: unknown, stopCount: number): SavedLessonState | undefined {
-  const state = readAs(stateSchema, data);
+  const state = readAs(lessonStateSchema, data);
   return state && state.cue < stopCount ? state : undefined;
 }
 
 /** Undefined if its what-if cannot be read. */
 function positionIn({ script }: LessonPlayer, state: SavedLessonState): PlayerPosition | undefined {
   const { cue: stopIndex, run, moving, whatIf, besideWhatIf, index, t, why } = state;
-  // Up to 0.10.0, a state named the moment of the script behind a figure's runs.
+  // A state that names only the script's moment means the figure that stands in front of it.
   const isBehindFigure =
     run === undefined && !whatIf && !moving && !why && index === script.stops[stopIndex]!.to;
   if (isBehindFigure && script.comparison(stopIndex)) return restingAt(script, stopIndex);

@@ -291,3 +291,7 @@ export function currentPosition(lessonPlayer: LessonPlayer): StopPlace {
 /** What a lesson player shows now. */
 export const currentStopView = (lessonPlayer: LessonPlayer, screen?: StopScreen): StopView =>
   stopView(lessonPlayer.lesson, lessonPlayer.playback.stops, currentPosition(lessonPlayer), screen);
+
+/** The numbered caption on a page that also shows the step's heading, which it does not repeat. */
+export const stopCaption = (number: number, { caption, step }: Pick<StopView, 'caption' | 'step'>): string =>
+  caption === step.title ? '' : `Fig. ${number}. ${caption}`;

@@ -58,7 +58,7 @@ export function writeTracks(
   return beside ? [own!, beside] : [own!];
 }
 
-/** Up to 1.0.0, only the first run's actions were written. This repeats them in the second, from its moment `fork`. */
+/** A link may give only the first run's actions. This repeats them in the second, from its moment `fork`. */
 function mirroredTrack([script, besideScript]: readonly Run[], own: Track, fork: number, t: number): Track {
   const [left, right] = [forkRun(script!, own.fork!, 1), forkRun(besideScript!, fork, 1)];
   const runUntil = (until: number): void =>

@@ -60,7 +60,7 @@ export function readStage(challenge: OpenChallenge, at: PlayerPosition, written:
   const earlier = written.earlier?.(weak);
   if (name === 'attempt') return atAttempt(challenge, at, track);
   if (name === 'solution') return atSolution(challenge, at, track, earlier);
-  // Up to 1.1.0, a further attempt was written without the attack.
+  // A link to a further attempt may leave out the attack.
   const attack = name === 'retry' ? (earlier ?? authorsAttack(challenge)) : track;
   const start = (name !== 'retry' && earlier) || trackOf(weak);
   const win = { attack, attempt: leadsTo(challenge, start, attack) ? start : undefined };

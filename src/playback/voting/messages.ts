@@ -195,7 +195,7 @@ export interface Replies {
     readonly participants: number;
     readonly locked: boolean;
     readonly tally: PollTally | undefined;
-    /** A server up to 1.1.0 does not, and refuses a screen with a challenge. */
+    /** A server that does not announce this refuses a screen with a challenge. */
     readonly takesAttacks?: true;
     /** How many phones have attacked the challenge on the screen. */
     readonly attacked?: { readonly challenge: string; readonly phones: number } | undefined;

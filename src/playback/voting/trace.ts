@@ -90,5 +90,5 @@ export async function readTrace(
 /** The challenge of a trace, not yet validated. */
 export const challengeInTrace = (text: string): unknown => (decompressJson(text, FORMAT) as Trace).challenge;
 
-/** The picture of a trace, not yet validated. A trace from before 1.0.0 has none. */
+/** The picture of a trace, not yet validated. It is optional. */
 export const pictureInTrace = (text: string): unknown => (decompressJson(text, FORMAT) as Trace).picture;

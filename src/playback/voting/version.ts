@@ -9,7 +9,7 @@ export const VOTING_VERSION = 1;
 /** Raise it when the server stops understanding the pages of a release. */
 const OLDEST_VERSION = 1;
 
-/** Why this server cannot serve a page, if it cannot. Pages up to 0.9.0 name no version. */
+/** Why this server cannot serve a page, if it cannot. A page that names no version has the first. */
 export function incompatibility(version: unknown = 1): string | undefined {
   if (typeof version !== 'number' || version > VOTING_VERSION)
     return 'The class server runs an older version of Parley than this site, and its administrator needs to update it.';

@@ -1,18 +1,21 @@
-/** Finds and loads the earlier editions of a lesson or demonstration. */
+/** Finds and loads editions: lessons and demonstrations as an earlier release had them. See docs/reference/compatibility.md. */
 import { editions, volumes } from 'virtual:editions';
 import type { EditionEntry } from './edition-entry.ts';
-import { asEarlierPuzzle, asEdition, type ReleasedCourse } from './edition.ts';
 import { projectLessons } from '../ids/moved-lessons.ts';
 import { withLaterIds } from '../ids/positional-ids.ts';
 import { EARLIER_RELEASES } from './releases.ts';
-import { courseIn, type Volume } from './volume.ts';
+import { courseIn, type ReleasedCourse, type Volume } from './volume.ts';
 import { decompressJson } from '../../course/encoding/deflate.ts';
 import type { Puzzle } from '../../course/lesson/course/puzzle.ts';
-import { editionIn, plainId } from '../../course/lesson/ids/id.ts';
+import { editionId, editionIn, plainId } from '../../course/lesson/ids/id.ts';
 import { type Lesson, stepCalled } from '../../course/lesson/lesson.ts';
 import { continuationOf } from './continuation.ts';
 import { namesMoment, type RouteOf } from '../../playback/links/route.ts';
 import { protocolCalled } from '../../protocols/index.ts';
+import { correctionsIn, type Erratum, withErrata } from './errata.ts';
+import { CHANGED_RUNS } from '../links/corrections.ts';
+import { currentStepIds } from './released-steps.ts';
+import { chooseEdition } from './choose-edition.ts';
 
 /** Newest first. */
 export const editionsOf = (id: string): readonly EditionEntry[] =>
@@ -24,20 +27,26 @@ export const editionNamedIn = (id: string): EditionEntry | undefined =>
     [release, release.replace(/\.0$/, ''), script].includes(editionIn(id) ?? ''),
   );
 
-/** The editions in which a link to a moment may have been made, the likeliest first. */
-export function editionsOfLink(route: RouteOf<'lesson'>): readonly EditionEntry[] {
+/** Today's lesson is none of them. */
+export const hasEdition = (id: string, release: string): boolean =>
+  editionsOf(id).some((edition) => edition.release === release);
+
+/** Whether a link to a moment may have been made in an edition. Its one point is that the edition has the link's engine. */
+export function fitOfLink(route: RouteOf<'lesson'>, edition: EditionEntry): readonly [boolean] | false {
   const { lesson, step = '1', stop, rev } = route;
-  if (rev === undefined && (stop !== undefined || editionIn(lesson) || !namesMoment(route))) return [];
   const [engine = '1', script] = rev?.split('.') ?? [];
-  const fitting = editionsOf(lesson).filter(
-    (one) => stepCalled(one, step) >= 0 && (rev === undefined || one.script === script),
+  const hasEngine = EARLIER_RELEASES.some(
+    (one) => one.release === edition.release && one.engine === Number(engine),
   );
-  const releases = EARLIER_RELEASES.flatMap((one) => (one.engine === Number(engine) ? one.release : []));
-  const ofEngine = fitting.filter(({ release }) => releases.includes(release));
-  return ofEngine.length > 0 || rev === undefined ? ofEngine : fitting;
+  const isPossible =
+    rev === undefined
+      ? hasEngine && stop === undefined && !editionIn(lesson) && namesMoment(route)
+      : edition.script === script;
+  return isPossible && stepCalled(edition, step) >= 0 && [hasEngine];
 }
 
-export const editionOfLink = (route: RouteOf<'lesson'>): EditionEntry | undefined => editionsOfLink(route)[0];
+export const editionOfLink = (route: RouteOf<'lesson'>): Promise<EditionEntry | undefined> =>
+  chooseEdition(editionsOf(route.lesson), (edition) => fitOfLink(route, edition));
 
 const loadedCourses: Record<string, ReleasedCourse> = {};
 
@@ -49,10 +58,13 @@ export async function releasedCourse(release: string): Promise<ReleasedCourse> {
   ));
 }
 
+/** A released puzzle, with its corrections. */
 export async function releasedPuzzle(id: string, release: string): Promise<Puzzle | undefined> {
   const { puzzles, errata } = await releasedCourse(release);
   const puzzle = puzzles.find((one) => one.id === id);
-  return puzzle && asEarlierPuzzle(puzzle, release, errata);
+  return (
+    puzzle && { ...puzzle, edition: release, proves: [...puzzle.proves, ...correctionsIn(puzzle, errata)] }
+  );
 }
 
 /** Each is parsed once, because a player recognizes a run that it has simulated by its lesson. */
@@ -64,6 +76,21 @@ async function parse(markdown: string): Promise<Lesson> {
   ).readLesson(markdown, { isCurrent: true });
   if (!result.ok) throw new Error(result.problems[0]!.message);
   return result.lesson;
+}
+
+/** Gives a released lesson its address, its notice and its corrections. */
+function asEdition(lesson: Lesson, release: string, errata: readonly Erratum[]): Lesson {
+  const id = editionId(lesson.id, release);
+  const corrected = withErrata(lesson, errata);
+  const steps = corrected.steps.map((step) => ({
+    ...step,
+    edition: {
+      release,
+      current: `#/lesson/${currentStepIds(`${lesson.id}/${step.id}`, release).join('/')}`,
+      isRunChanged: CHANGED_RUNS[id]?.includes(step.id) === true,
+    },
+  }));
+  return { ...corrected, id, steps };
 }
 
 async function read(id: string, release: string): Promise<readonly [string, Lesson]> {

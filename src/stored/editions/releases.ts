@@ -1,4 +1,5 @@
 /** The earlier releases. Each has an edition of the course, and a folder in `compat`. */
+import { compareReleases } from '../../course/lesson/course/version.ts';
 
 export interface EarlierRelease {
   readonly release: string;
@@ -24,8 +25,18 @@ export const EARLIER_RELEASES: readonly EarlierRelease[] = [
 /** The releases whose links and records have neither a revision nor ids, in order of precedence. */
 export const UNVERSIONED: readonly string[] = ['0.7.0', '0.6.0'];
 
-/** The releases whose links into tasks and puzzles hold moves, newest first. */
-export const WITH_TASK_LINKS: readonly string[] = EARLIER_RELEASES.slice(
-  0,
-  EARLIER_RELEASES.findIndex(({ release }) => release === '1.0.0'),
-).map(({ release }) => release);
+/** The first release with demonstrations. It recorded a release only for steps. */
+export const FIRST_WITH_DEMOS = '0.10.0';
+
+/** The releases whose lectures record none, newest first. */
+export const UNRECORDED = ['0.9.0', '0.8.0'] as const;
+
+/** Newest first. */
+const since = (first: string): readonly string[] =>
+  EARLIER_RELEASES.flatMap(({ release }) => (compareReleases(release, first) >= 0 ? release : []));
+
+export const WITH_LECTURES = since(UNRECORDED[1]);
+export const WITH_DEMOS = since(FIRST_WITH_DEMOS);
+
+/** The releases whose links into tasks and puzzles hold moves. */
+export const WITH_TASK_LINKS = since('1.1.0');

@@ -4,7 +4,21 @@
  */
 import type { Demo } from '../../course/lesson/course/demo.ts';
 import type { Puzzle } from '../../course/lesson/course/puzzle.ts';
-import type { ReleasedCourse } from './edition.ts';
+import type { Erratum } from './errata.ts';
+import type { PositionalLesson } from '../ids/positional-ids.ts';
+
+/** What the site keeps of one release. */
+export interface ReleasedCourse {
+  /** Markdown by id. */
+  readonly lessons: Readonly<Record<string, string>>;
+  readonly lectures: Readonly<Record<string, string>>;
+  readonly demos: readonly Demo[];
+  /** Empty unless the release's links could hold moves. */
+  readonly puzzles: readonly Puzzle[];
+  /** Empty if the lessons have their ids in their text. */
+  readonly positions: readonly PositionalLesson[];
+  readonly errata: readonly Erratum[];
+}
 
 type ByRelease<T> = Readonly<Record<string, T>>;
 

@@ -1,28 +1,17 @@
 /** A student's grade in an embedded lesson: the verdict on each first attempt, and the credit earned so far. */
 import * as v from 'valibot';
-import type { SavedAnswers } from '../progress/saved-answers.ts';
+import { answerFields, type SavedAnswer } from '../progress/saved-answers.ts';
 import type { Lesson } from '../../course/lesson/lesson.ts';
 import { gradedQuestionsOf } from '../../course/lesson/questions.ts';
 import { between, short } from '../../playback/player/validation.ts';
 
-export interface Grade {
-  /** Includes answers to questions that this version of the lesson does not have. */
-  readonly answers: SavedAnswers;
-  /** The score when the grade was saved. No change to the lesson takes it away. */
-  readonly earned: number;
-}
-
 export const gradeSchema = v.object({
-  answers: v.record(
-    short(300),
-    v.looseObject({
-      options: v.array(short(100)),
-      right: v.optional(v.boolean()),
-      step: v.optional(short(200)),
-    }),
-  ),
+  /** Includes answers to questions that this version of the lesson does not have. Fields that a later version adds are kept. */
+  answers: v.record(short(300), v.looseObject(answerFields) as v.GenericSchema<unknown, SavedAnswer>),
+  /** The score when the grade was saved. No change to the lesson takes it away. */
   earned: between(0, 1),
 });
+export type Grade = Readonly<v.InferOutput<typeof gradeSchema>>;
 
 /** The share of the questions that were right at the first attempt, but never less than what was already earned. */
 export function scoreOf(lesson: Lesson, { answers, earned }: Grade): number {

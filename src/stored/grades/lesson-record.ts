@@ -7,23 +7,8 @@ import type { Lesson } from '../../course/lesson/lesson.ts';
 import { questionsOf } from '../../course/lesson/questions.ts';
 import { readAs, short } from '../../playback/player/validation.ts';
 import { pickKey } from '../../playback/player/lesson-player.ts';
-import { readLessonState, type SavedLessonState } from '../../playback/player/lesson-state.ts';
-import type { EmbeddedState } from '../../app/teach/embed/embedded-view.ts';
+import { lessonStateSchema } from '../../playback/player/lesson-state.ts';
 import { type Grade, gradeSchema } from './grade.ts';
-
-/** `stage` and `firsts` count by position. They are still written so that a cached earlier build can read the record. */
-export interface LessonRecord extends EmbeddedState {
-  readonly stage: SavedLessonState;
-  /** The verdict on each first attempt, by `step.block`. */
-  readonly firsts: Readonly<Record<string, boolean>>;
-  /** The address of the position, with ids and revision. This and the following fields are absent up to 11bb933. */
-  readonly at?: string | undefined;
-  readonly grade?: Grade | undefined;
-  /** The `versionOf` the lesson. A record of any other version needs migration. */
-  readonly version?: string | undefined;
-  /** The edition that was played. Up to 1.0.0, only the revision in `at` tells. */
-  readonly release?: string | undefined;
-}
 
 /** A hash of everything that a record refers to: the engine, the script, the questions and their options. */
 export function versionOf(lesson: Lesson, engine = ENGINE_REVISION): string {
@@ -34,23 +19,25 @@ export function versionOf(lesson: Lesson, engine = ENGINE_REVISION): string {
   return digest(JSON.stringify([engine, lesson.script, questions]), 6);
 }
 
+/** `stage` and `firsts` count by position. They are still written so that a cached earlier build can read the record. */
 const schema = v.object({
   v: v.literal(1),
   place: short(2000),
-  stage: v.unknown(),
+  stage: lessonStateSchema,
+  /** The verdict on each first attempt, by `step.block`. */
   firsts: v.record(v.pipe(v.string(), v.regex(/^\d+\.\d+$/)), v.boolean()),
+  /** The address of the position, with ids and revision. This and the following fields are absent up to 11bb933. */
   at: v.optional(short(64_000)),
+  /** The `versionOf` the lesson. A record of any other version needs `restoreGrade`. */
   version: v.optional(short(64)),
+  /** The edition that was played. Up to 1.0.0, only the revision in `at` tells. */
   release: v.optional(short(20)),
   grade: v.optional(gradeSchema),
 });
+export type LessonRecord = Readonly<v.InferOutput<typeof schema>>;
 
 /** Validates the form of a record of any lesson and any release. */
-export function readRecord(data: unknown): LessonRecord | undefined {
-  const record = readAs(schema, data);
-  const stage = record && readLessonState(record.stage, Infinity);
-  return record && stage && { ...record, stage };
-}
+export const readRecord = (data: unknown): LessonRecord | undefined => readAs(schema, data);
 
 /** The record with this grade, and its positional fields recomputed for this version of the lesson. */
 export function withGrade(lesson: Lesson, record: LessonRecord, grade: Grade): LessonRecord {

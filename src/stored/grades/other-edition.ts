@@ -6,12 +6,12 @@ import { type Lesson, stepCalled } from '../../course/lesson/lesson.ts';
 import { readRoute } from '../../playback/links/route.ts';
 import type { StepRange } from '../../playback/player/lesson-player.ts';
 import { editionOfLink } from '../editions/editions.ts';
-import { currentLesson, lessonCalled } from '../../app/parts/course/load-lesson.ts';
-import type { EmbedParams } from '../../app/teach/embed/address.ts';
 import { editionsInOrder, hasStop } from '../links/frame-edition.ts';
 import { type LessonRecord, versionOf } from './lesson-record.ts';
 import { withReleasedIds } from './positional-record.ts';
-import { stepRange } from '../links/step-range.ts';
+import { type FrameRange, stepRange } from '../links/step-range.ts';
+import { currentLesson, lessonCalled } from '../editions/lesson-called.ts';
+import { chooseEdition } from '../editions/choose-edition.ts';
 
 export interface FramedSteps {
   readonly lesson: Lesson;
@@ -23,15 +23,16 @@ export interface FramedSteps {
 /** The frame's steps in an edition that has this stop. The edition with which it opened comes first. */
 export async function stepsWithStop(
   framed: Lesson,
-  params: EmbedParams,
+  params: FrameRange,
   step: string,
   stop: string | number,
 ): Promise<FramedSteps | undefined> {
-  const fitting = editionsInOrder(framed.id, await currentLesson(framed.id)).filter(
-    (one) => one.steps.some(({ id }) => id === step) && hasStop(one, params, step, stop),
+  const edition = await chooseEdition(
+    editionsInOrder(framed.id, await currentLesson(framed.id)),
+    (one) =>
+      one.steps.some(({ id }) => id === step) &&
+      hasStop(one, params, step, stop) && [one.release === (editionIn(framed.id) ?? CURRENT_RELEASE)],
   );
-  const edition =
-    fitting.find(({ release }) => release === (editionIn(framed.id) ?? CURRENT_RELEASE)) ?? fitting[0];
   const lesson = edition && (await lessonCalled(editionId(framed.id, edition.release)));
   const { from, to } = params;
   return (
@@ -55,7 +56,7 @@ export async function stepsOfRecord(saved: LessonRecord, framed: Lesson): Promis
   const record = saved.grade ? saved : await withReleasedIds(saved, framed);
   const at = readRoute(record?.at ?? '');
   if (at.page !== 'lesson') return undefined;
-  const release = saved.release ?? editionOfLink(at)?.release;
+  const release = saved.release ?? (await editionOfLink(at))?.release;
   const lesson = release === undefined ? undefined : await lessonCalled(editionId(plainId(id), release));
   if (!lesson || lesson.id === framed.id) return undefined;
   if (part === undefined) return { lesson };

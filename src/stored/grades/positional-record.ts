@@ -6,9 +6,10 @@ import { plainId } from '../../course/lesson/ids/id.ts';
 import { type Lesson, stepCalled } from '../../course/lesson/lesson.ts';
 import { gradedQuestionsOf, inFileOrder, optionIds, questionsOf } from '../../course/lesson/questions.ts';
 import { writeRoute } from '../../playback/links/route.ts';
-import { editionsOf, releasedCourse } from '../editions/editions.ts';
+import { hasEdition, releasedCourse } from '../editions/editions.ts';
 import type { Grade } from './grade.ts';
 import type { LessonRecord } from './lesson-record.ts';
+import { chooseEdition } from '../editions/choose-edition.ts';
 
 const keysOf = ({ firsts, stage }: LessonRecord): readonly string[] =>
   Object.keys({ ...stage.picks, ...firsts });
@@ -20,7 +21,7 @@ const creditOf = ({ firsts }: LessonRecord, questions: number): number =>
 function interpret(
   record: LessonRecord,
   released: PositionalLesson,
-): { readonly record: LessonRecord; readonly fit: number } | undefined {
+): (Grade & { readonly at: string; readonly fit: number }) | undefined {
   const [, lesson = '', part] = record.place.split('/');
   const [from = 0, to = Infinity] = part?.split('..').map((name) => stepCalled(released, name)) ?? [];
   const steps = released.steps.slice(Math.max(from, 0), to + 1);
@@ -50,7 +51,7 @@ function interpret(
     rev: `1.${released.script}`,
     ...(whatIf && { from: whatIf.from, userActions: whatIf.deeds, at: index }),
   });
-  return { fit, record: { ...record, at, grade: { answers, earned: creditOf(record, questions.size) } } };
+  return { fit, at, answers, earned: creditOf(record, questions.size) };
 }
 
 /**
@@ -62,18 +63,19 @@ export async function withReleasedIds(
   lesson: Lesson,
 ): Promise<LessonRecord | undefined> {
   const id = plainId(record.place.split('/')[1] ?? '');
-  const versions = await Promise.all(
-    editionsOf(id)
-      .filter(({ release }) => UNVERSIONED.includes(release))
-      .map(async ({ release }) => (await releasedCourse(release)).positions.find((one) => one.id === id)),
-  );
+  const releases = UNVERSIONED.filter((release) => hasEdition(id, release));
   // A lesson that the owner of this site added to the course.
-  if (!versions.some(Boolean)) return { ...record, grade: gradeByPosition(record, lesson) };
-  const readings = versions.flatMap((released) => (released && interpret(record, released)) ?? []);
-  const bestFit = Math.max(...readings.map(({ fit }) => fit));
-  const best = readings.filter(({ fit }) => fit === bestFit).map((reading) => reading.record);
-  const earned = Math.max(...best.map(({ grade }) => grade!.earned));
-  return best[0] && { ...best[0], grade: { ...best[0].grade!, earned } };
+  if (releases.length === 0) return { ...record, grade: gradeByPosition(record, lesson) };
+  const readings = (await Promise.all(releases.map(releasedCourse))).flatMap(
+    ({ positions }) =>
+      interpret(
+        record,
+        positions.find((one) => one.id === id)!,
+      ) ?? [],
+  );
+  const placed = await chooseEdition(readings, ({ fit }) => [fit]);
+  const credited = await chooseEdition(readings, ({ fit, earned }) => [fit, earned]);
+  return placed && { ...record, at: placed.at, grade: { answers: placed.answers, earned: credited!.earned } };
 }
 
 /**

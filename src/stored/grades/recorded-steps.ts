@@ -1,10 +1,5 @@
 /** Saved work records the edition of each step that was assigned, so that a later export can put those steps back. */
-import {
-  currentPlace,
-  releasedOutline,
-  releasedOutlines,
-  releasesWithLectures,
-} from '../editions/released-steps.ts';
+import { currentPlace, releasedOutline, releasedOutlines } from '../editions/released-steps.ts';
 import {
   derivedId,
   freeId,
@@ -15,6 +10,7 @@ import {
 } from '../../course/lecture/lecture.ts';
 import { digest } from '../../course/lesson/ids/digest.ts';
 import { STEP_KEY_LENGTH } from './scoring.ts';
+import { WITH_LECTURES } from '../editions/releases.ts';
 
 const keyOf = ({ target, release = '' }: LectureItem): string =>
   digest(`${target} ${release}`, STEP_KEY_LENGTH);
@@ -76,7 +72,7 @@ export async function withRecordedSteps(lecture: Lecture, recorded: readonly str
     }
     // The file was updated by hand, or the student began in another export.
     const earlier = await Promise.all(
-      Object.keys(releasesWithLectures).map((release) => predecessorsOf(item, release)),
+      WITH_LECTURES.toReversed().map((release) => predecessorsOf(item, release)),
     );
     const had = [...earlier.flat(), newItem(item.kind, currentPlace(item))]
       .filter((one) => recorded.includes(keyOf(one)))

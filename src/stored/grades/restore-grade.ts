@@ -68,7 +68,7 @@ async function migratedPosition(
 }
 
 /** The record in terms of the lesson on `lessonPlayer`, which may be a part of `whole`; undefined if it belongs to another lesson. */
-export async function migrateRecord(
+export async function restoreGrade(
   saved: LessonRecord,
   lessonPlayer: LessonPlayer,
   whole: Lesson,

@@ -3,7 +3,6 @@ import * as v from 'valibot';
 import { decodeText } from '../../course/lesson/files/decode.ts';
 import { digest } from '../../course/lesson/ids/digest.ts';
 import { readAs, upTo } from '../../playback/player/validation.ts';
-import { isTable } from '../../app/shell/stored-table.ts';
 import { MAX_EXERCISES } from './scoring.ts';
 
 const FORMAT = 'parley-results';
@@ -56,9 +55,11 @@ export function readResults(bytes: Uint8Array, name: string): StudentResults | s
   const decoded = decodeText(bytes, name);
   if (!decoded.ok || !decoded.text.includes(FORMAT)) return notResults(name);
   const data = parseJson(decoded.text);
-  if (isTable(data) && typeof data.version === 'number' && data.version > VERSION)
+  if (v.is(v.object({ version: v.pipe(v.number(), v.gtValue(VERSION)) }), data))
     return `${name} comes from a newer version of Parley. Open it in the version that exported the assignment.`;
   const results = readAs(schema, data);
-  if (!results || !isTable(data)) return `${name} is damaged or incomplete. ${again}`;
-  return data.checksum === checksumOf(results) ? results : `${name} was changed after it was saved. ${again}`;
+  if (!results) return `${name} is damaged or incomplete. ${again}`;
+  return v.is(v.object({ checksum: v.literal(checksumOf(results)) }), data)
+    ? results
+    : `${name} was changed after it was saved. ${again}`;
 }

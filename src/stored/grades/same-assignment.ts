@@ -4,11 +4,11 @@ import { originalQuestion } from './copied-questions.ts';
 import { currentQuestion } from '../ids/redirects.ts';
 import { idOfTitle } from '../../course/lecture/lecture.ts';
 import { isKindId } from '../../course/practice/catalog.ts';
-import { entryOf } from '../../app/parts/course/load-lesson.ts';
 import { assignedLesson } from './bundled.ts';
 import { answersToCopies, exerciseKey, type ScoredExercise } from './scoring.ts';
 import { readWork } from './suspend-data.ts';
 import type { StudentResults } from './results-file.ts';
+import { entryOf } from '../editions/lesson-called.ts';
 
 /** The exercises of the export that saved the file. */
 export const askedIn = ({ exercises }: StudentResults): readonly ScoredExercise[] =>

@@ -1,8 +1,8 @@
 /** What an assignment scores, and a student's work on it. */
 import { copiedNames } from './copied-questions.ts';
-import { compareReleases } from '../editions/released-steps.ts';
 import { plural } from '../../engine/words.ts';
 import { digest } from '../../course/lesson/ids/digest.ts';
+import { compareReleases } from '../../course/lesson/course/version.ts';
 
 export const PRACTICE_ONLY =
   'Scores are computed in the student’s browser, where the answers can be looked up and the result can be changed. They suit practice, not exams.';

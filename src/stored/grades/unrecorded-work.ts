@@ -2,12 +2,14 @@
  * Work from releases up to 1.0.0 does not record its steps, and those releases replaced a revised step by its successor.
  * This finds the export in which such work was done. Later releases add nothing here.
  */
-import { compareReleases, releasesWithLectures } from '../editions/released-steps.ts';
 import recorded from './successors.json' with { type: 'json' };
 import { derivedId, isFromLesson, type Lecture, type LectureItem } from '../../course/lecture/lecture.ts';
 import { type Exercise, exerciseKey, itemKey, scored, type StudentWork, totalsOf } from './scoring.ts';
 import { assignedLesson, type EarlierExport, lessonAssignmentId } from './bundled.ts';
 import { predecessorsOf, replacedBy, withSteps } from './recorded-steps.ts';
+import { compareReleases } from '../../course/lesson/course/version.ts';
+import type { Fit } from '../editions/choose-edition.ts';
+import { WITH_LECTURES } from '../editions/releases.ts';
 
 type Names = Readonly<Record<string, string>>;
 
@@ -80,8 +82,8 @@ export function selectionExports(
   { listed = [] }: WorkEvidence,
 ): Promise<readonly EarlierExport[]> {
   const isKnown = (name: string): boolean => work.entries.has(exerciseKey(name)) || listed.includes(name);
-  const found = [true, false].flatMap((withMerged) =>
-    Object.keys(releasesWithLectures).map(async (release) => ({
+  const found = [false, true].flatMap((withMerged) =>
+    WITH_LECTURES.map(async (release) => ({
       release,
       lecture: withSteps(
         lecture,
@@ -90,7 +92,7 @@ export function selectionExports(
       isSubstitute: lecture.items.some((item) => compareReleases(item.release ?? release, release) < 0),
     })),
   );
-  return Promise.all(found.reverse());
+  return Promise.all(found);
 }
 
 export interface LoadedExport extends EarlierExport {
@@ -98,36 +100,26 @@ export interface LoadedExport extends EarlierExport {
   readonly exercises: readonly Exercise[];
 }
 
-/** The export that fits the work best. Of equal ones, it is the first. */
-export function likeliestExport<T extends LoadedExport>(
-  all: readonly T[],
+/** How well an export fits the work. */
+export function fitOfWork(
+  { release, isSubstitute = false, itemIds, exercises }: LoadedExport,
   work: StudentWork,
   { listed, percent }: WorkEvidence,
-): T {
-  /** Lower is better, and an earlier number outweighs all later ones. */
-  function misfitOf({ release, isSubstitute = false, itemIds, exercises }: LoadedExport): readonly number[] {
-    const totals = totalsOf(scored(exercises, work));
-    const position = [...itemIds, 'end'].findIndex((id) => itemKey(id) === work.item);
-    const skipped = exercises.filter(
-      ({ key, index }) => !work.entries.has(key) && (position < 0 || index < position),
-    );
-    return [
-      -totals.answered,
-      isSubstitute && totals.answered === 0,
-      work.release === undefined ? compareReleases(release, '1.0.0') >= 0 : release !== work.release,
-      listed !== undefined &&
-        listed.toSorted().join() !==
-          exercises
-            .map(({ name }) => name)
-            .sort()
-            .join(),
-      percent !== undefined && percent !== totals.percent,
-      position < 0,
-      skipped.length,
-      isSubstitute,
-    ].map(Number);
-  }
-  return all
-    .map((one) => ({ one, misfit: misfitOf(one) }))
-    .sort((a, b) => a.misfit.map((n, i) => n - b.misfit[i]!).find(Boolean) ?? 0)[0]!.one;
+): Fit {
+  const totals = totalsOf(scored(exercises, work));
+  const position = [...itemIds, 'end'].findIndex((id) => itemKey(id) === work.item);
+  const skipped = exercises.filter(
+    ({ key, index }) => !work.entries.has(key) && (position < 0 || index < position),
+  );
+  const names = exercises.map(({ name }) => name);
+  return [
+    totals.answered,
+    !isSubstitute || totals.answered > 0,
+    work.release === undefined ? compareReleases(release, '1.0.0') < 0 : release === work.release,
+    listed === undefined || listed.toSorted().join() === names.sort().join(),
+    percent === undefined || percent === totals.percent,
+    position >= 0,
+    -skipped.length,
+    !isSubstitute,
+  ];
 }

@@ -70,6 +70,8 @@ export const areRelated = (a: string, b: string): boolean =>
 /** The current name (`lesson/question`) of a question. A withdrawn question keeps its name. */
 export const currentQuestion = (name: string): string => redirects.questions.get(name) ?? name;
 
+export const isWithdrawn = (question: string): boolean => redirects.questions.get(question) === null;
+
 /** The current id of an option of the question that was saved as `name`. */
 export const currentOption = (name: string, option: string): string =>
   redirects.options.get(`${name}/${option}`) ?? option;

@@ -1,20 +1,15 @@
 /** How today's steps and demonstrations differ from the editions that a lecture plays. */
 import { currentQuestion } from '../ids/redirects.ts';
-import {
-  compareReleases,
-  currentPlace,
-  releasedOutline,
-  releasedOutlines,
-  UNRECORDED,
-} from '../editions/released-steps.ts';
+import { currentPlace, releasedOutline, releasedOutlines } from '../editions/released-steps.ts';
 import type { LessonOutline, StepOutline } from '../editions/step-outline.ts';
-import { CURRENT_RELEASE } from '../../course/lesson/course/version.ts';
+import { compareReleases, CURRENT_RELEASE } from '../../course/lesson/course/version.ts';
 import { listInWords } from '../../engine/words.ts';
 import { DEMO_PREFIX } from '../../course/lesson/ids/id.ts';
 import { withItemChanged, withoutItem } from '../../course/lecture/edits.ts';
 import { isFromLesson, type ItemKind, type Lecture, type LectureItem } from '../../course/lecture/lecture.ts';
 import { lacksRelease } from '../../course/lecture/releases.ts';
 import { findStep, type LessonLibrary } from '../../course/lecture/targets.ts';
+import { UNRECORDED } from '../editions/releases.ts';
 
 export interface StepChange {
   /** The index of the item. */
@@ -88,7 +83,7 @@ async function currentOutline(
   library: LessonLibrary<LessonOutline>,
 ): Promise<StepOutline> {
   if (item.kind === 'demo') return (await library.load(DEMO_PREFIX + item.target)).steps[0]!;
-  const { lesson, index } = await findStep(item, library);
+  const { lesson, index } = await findStep(currentPlace(item), library);
   return spanned(lesson.steps, index, currentEnd(item)?.split('/')[0]);
 }
 
@@ -146,7 +141,7 @@ async function changeOf(
   };
 }
 
-/** The lecture must have passed through `withInferredReleases`. The library also loads each `demoOutline`. */
+/** The lecture must have passed through `restoreLecture`. The library also loads each `demoOutline`. */
 export async function updatesIn(
   lecture: Lecture,
   library: LessonLibrary<LessonOutline>,

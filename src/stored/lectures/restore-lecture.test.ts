@@ -3,8 +3,8 @@ import { CURRENT_RELEASE } from '../../course/lesson/course/version.ts';
 import { withItemsAt } from '../../course/lecture/edits.ts';
 import { newItem } from '../../course/lecture/lecture.ts';
 import { parseLecture } from '../../course/lecture/parse.ts';
-import { withInferredReleases } from '../../course/lecture/releases.ts';
 import { writeLecture } from '../../course/lecture/write.ts';
+import { restoreLecture } from './restore-lecture.ts';
 
 /** Its id has one meaning in 0.8.0, and another in 0.9.0. */
 const REUSED = '## {step=paxos-four-phases/promise}\n';
@@ -13,7 +13,7 @@ const ONLY_NEW = '## {step=paxos-four-phases/highest}\n';
 
 const parse = (body: string, head = '') => parseLecture(`---\nlecture: 1\n${head}\n---\n${body}`);
 const releasesIn = async (body: string, head?: string) =>
-  (await withInferredReleases(parse(body, head).lecture!)).items.map(({ release }) => release);
+  (await restoreLecture(parse(body, head).lecture!)).items.map(({ release }) => release);
 
 describe('a written release', () => {
   it.each([
@@ -85,7 +85,7 @@ describe('a demonstration', () => {
     const text = writeLecture(
       withItemsAt(parse(body).lecture!, before.length, [newItem('demo', 'figure-8')]),
     );
-    const { items } = await withInferredReleases(parseLecture(text).lecture!);
+    const { items } = await restoreLecture(parseLecture(text).lecture!);
     expect(items.map(({ release }) => release)).toEqual([...before, CURRENT_RELEASE]);
   });
 });

@@ -26,9 +26,6 @@ export const CHANGED_RUNS: Readonly<Record<string, readonly string[]>> = {
   'paxos-duel.0.6.0': ['three', 'knock', 'again', 'broken', 'breath', 'leader', 'for'],
 };
 
-/** By `protocol/scenario`, the seed that it had before a correction. A link to a run that names no seed keeps that one. */
-export const FORMER_SEEDS: Readonly<Record<string, number>> = { 'raft/split-vote': 1 };
-
 const engineOf = (rev: string | undefined): number => Number.parseInt(rev ?? '', 10) || 1;
 
 /** Whether a protocol changed after a link with this revision was made. */

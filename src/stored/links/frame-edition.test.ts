@@ -15,10 +15,10 @@ it.each([
   ['#/lesson/generals-camp/traitor?stop=attack', '1.1.0'],
   ['#/lesson/two-arguments', '1.1.0'],
   ['#/lesson/raft-old-leaders', '0.10.0'],
-])('the frame %s was written for %s', (address, release) => {
+])('the frame %s was written for %s', async (address, release) => {
   const params = readEmbedParams(`https://example.org/?embed=1${address}`);
   const route = readRoute(new URL(params.address).hash) as LessonRoute;
-  expect(withImpliedEdition(route, params, undefined).lesson).toBe(`${route.lesson}.${release}`);
+  expect((await withImpliedEdition(route, params, undefined)).lesson).toBe(`${route.lesson}.${release}`);
 });
 
 it.each([

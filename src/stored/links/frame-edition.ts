@@ -1,12 +1,12 @@
 /** The edition that a frame was written for, if its address names none. No later release changes the answer. */
 import { type EditionEntry, editionEntry } from '../editions/edition-entry.ts';
-import { compareReleases } from '../editions/released-steps.ts';
-import { CURRENT_RELEASE } from '../../course/lesson/course/version.ts';
+import { compareReleases, CURRENT_RELEASE } from '../../course/lesson/course/version.ts';
 import { editionId, plainId } from '../../course/lesson/ids/id.ts';
 import { type Lesson, stepCalled } from '../../course/lesson/lesson.ts';
 import { editionOfLink, editionsOf } from '../editions/editions.ts';
 import type { LessonRoute } from './open-lesson.ts';
-import type { EmbedParams } from '../../app/teach/embed/address.ts';
+import type { FrameRange } from './step-range.ts';
+import { chooseEdition } from '../editions/choose-edition.ts';
 
 /** The last manual that had no way to name an edition, and the last whose examples named none. */
 const LIKELIEST = ['1.0.0', '1.1.0'] as const;
@@ -27,7 +27,9 @@ export function editionsInOrder(
   ];
 }
 
-type FrameRange = Pick<EmbedParams, 'from' | 'to'>;
+export interface FrameParams extends FrameRange {
+  readonly host: string;
+}
 
 /** Empty unless the edition has both ends of the range, in that order. */
 function framedSteps(edition: EditionEntry, { from, to }: FrameRange): EditionEntry['steps'] {
@@ -48,33 +50,28 @@ export function hasStop(
   return typeof stop === 'number' ? stop < found.stops.length : found.stops.includes(stop);
 }
 
-export function withImpliedEdition(
+export async function withImpliedEdition(
   route: LessonRoute,
-  params: EmbedParams,
+  params: FrameParams,
   current: Lesson | undefined,
-): LessonRoute {
+): Promise<LessonRoute> {
   const { lesson: id, step, stop, stopNumber = 0, rev } = route;
   const { from, to, host } = params;
-  const linked = editionOfLink(route);
+  const linked = await editionOfLink(route);
   // Up to 0.7, Share wrote a stop's number without a revision. Every release since has looked for that moment.
   const isNumbered =
     rev === undefined &&
     linked !== undefined &&
     hasStop(linked, { from, to: undefined }, step ?? '1', stopNumber);
-  const conditions: readonly ((edition: EditionEntry) => boolean)[] = [
-    (one) => !step || stepCalled(one, step) >= 0,
-    (one) => !to || [from, to].every((end) => end === '' || stepCalled(one, end) >= 0),
+  const edition = await chooseEdition(editionsInOrder(id, current, linked), (one) => [
+    !step || stepCalled(one, step) >= 0,
+    !to || [from, to].every((end) => end === '' || stepCalled(one, end) >= 0),
     // A revision of no release comes from a fork or a later version.
-    (one) => rev === undefined || one.release === (linked?.release ?? CURRENT_RELEASE),
-    (one) => framedSteps(one, params).length > 0,
-    (one) => !step || isNumbered || hasStop(one, params, step, stop ?? stopNumber),
-    (one) => host !== 'splice' || framedSteps(one, params).some(({ isGraded }) => isGraded),
-  ];
-  // A condition that no edition meets, such as a misspelled step, decides nothing.
-  const [edition] = conditions.reduce(
-    (left, holds) => (left.some(holds) ? left.filter(holds) : left),
-    editionsInOrder(id, current, linked),
-  );
+    rev === undefined || one.release === (linked?.release ?? CURRENT_RELEASE),
+    framedSteps(one, params).length > 0,
+    !step || isNumbered || hasStop(one, params, step, stop ?? stopNumber),
+    host !== 'splice' || framedSteps(one, params).some(({ isGraded }) => isGraded),
+  ]);
   if (!edition || edition.release === CURRENT_RELEASE) return route;
   return {
     ...route,

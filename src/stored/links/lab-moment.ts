@@ -2,9 +2,10 @@
 import { atOnce } from '../../simulator/drivers/replay.ts';
 import type { Run } from '../../simulator/drivers/run.ts';
 import type { Protocol } from '../../engine/protocol.ts';
-import { openingPlayer, originNotices, revisionNotices } from '../../playback/lab/open-run.ts';
+import { originNotices } from '../../playback/lab/open-run.ts';
 import { unpack } from '../../playback/links/short-link.ts';
 import { readRoute, type Route } from '../../playback/links/route.ts';
+import { restoreLabLink, revisionNotices } from './lab-link.ts';
 
 export interface LabMoment {
   readonly run: Run;
@@ -33,7 +34,7 @@ export async function openLabMoment(
   const protocol = await load(route.protocol);
   if (!protocol)
     throw new Error(`there is no protocol "${route.protocol.slice(0, 40)}"; copy the lab's address again`);
-  const { player, scenario, origin, warnings } = atOnce(openingPlayer(protocol, route));
+  const { player, scenario, origin, warnings } = atOnce(restoreLabLink(protocol, route));
   player.close();
   return {
     run: player.run(),

@@ -1,10 +1,13 @@
 /** Translates the address of a link that was made with another version of its lesson. */
-import type { LessonSource } from './lesson-source.ts';
 import { resolveLink } from './resolve-link.ts';
 import { editionIn } from '../../course/lesson/ids/id.ts';
 import type { Lesson } from '../../course/lesson/lesson.ts';
-import { editionOfLink, editionsOfLink, loadEdition } from '../editions/editions.ts';
+import { editionOfLink, editionsOf, fitOfLink, loadEdition } from '../editions/editions.ts';
 import { type LessonRoute, openLesson } from './open-lesson.ts';
+import type { LessonSource } from '../editions/lesson-called.ts';
+import { chooseEdition } from '../editions/choose-edition.ts';
+import type { EditionEntry } from '../editions/edition-entry.ts';
+import { sameContent } from '../../engine/fingerprint.ts';
 
 /** The moments of the script that a link's branches start from. Those in `also` count from the branch on screen. */
 function forksOf({ from, run, also = '' }: LessonRoute): readonly number[] {
@@ -30,6 +33,21 @@ async function hasRun(lesson: Lesson, route: LessonRoute, source: LessonSource):
   return warning === undefined;
 }
 
+/** Of the editions that fit the link as well as `linked` does, the first that has its run. */
+async function editionWithRun(
+  route: LessonRoute,
+  linked: EditionEntry,
+  source: LessonSource,
+): Promise<Lesson | undefined> {
+  const load = ({ release }: EditionEntry): Promise<Lesson | undefined> =>
+    loadEdition(route.lesson, release).catch(() => undefined);
+  const found = await chooseEdition(editionsOf(route.lesson), async (edition) => {
+    const lesson = sameContent(fitOfLink(route, edition), fitOfLink(route, linked)) && (await load(edition));
+    return lesson && (await hasRun(lesson, route, source)) ? [] : false;
+  });
+  return found && load(found);
+}
+
 /** The lesson to open and the address within it. `mayBeEarlier`: see `resolveLink`. */
 export async function translateRoute(
   route: LessonRoute,
@@ -43,7 +61,7 @@ export async function translateRoute(
     forks: forksOf(route),
     cited: event ? Number(event[1]) : undefined,
   };
-  const edition = editionOfLink(route);
+  const edition = await editionOfLink(route);
   const found = await resolveLink(
     link,
     source,
@@ -52,13 +70,10 @@ export async function translateRoute(
   );
   if (!found) return [undefined, route];
   const { lesson, step, stopNumber, notice, keepsBranches } = found;
-  if (route.run !== undefined && edition && mayBeEarlier && !editionIn(lesson.id)) {
-    const isLost = !(await hasRun(lesson, { ...route, step, stopNumber }, source));
-    for (const { release } of isLost ? editionsOfLink(route) : []) {
-      const earlier = await loadEdition(route.lesson, release).catch(() => undefined);
-      if (earlier && (await hasRun(earlier, route, source)))
-        return [earlier, { ...route, lesson: earlier.id }];
-    }
+  const isInFigure = route.run !== undefined && edition && mayBeEarlier && !editionIn(lesson.id);
+  if (isInFigure && !(await hasRun(lesson, { ...route, step, stopNumber }, source))) {
+    const earlier = await editionWithRun(route, edition, source);
+    if (earlier) return [earlier, { ...route, lesson: earlier.id }];
   }
   // A what-if in a figure's run has a checksum of its own, which `openLesson` compares.
   const isKept = keepsBranches || (route.run !== undefined && notice === undefined);
@@ -88,12 +103,4 @@ export async function translateRoute(
       ...branches,
     },
   ];
-}
-
-/** A student resumes in today's course, and a frame has already chosen its edition, unless only another has its what-if. */
-export function openOlderLink(route: LessonRoute, source: LessonSource): ReturnType<typeof translateRoute> {
-  const host = document.documentElement.dataset.embed;
-  const isChosen =
-    route.isResumed === true || host === 'splice' || (host !== undefined && route.from === undefined);
-  return translateRoute(route, source, !isChosen);
 }

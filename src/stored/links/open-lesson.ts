@@ -1,4 +1,4 @@
-/** Opens a lesson at the position in its URL. */
+/** Opens a lesson at the position in its URL, and writes the URL of a position. */
 import { revisionAt, momentCheck } from './revision.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import { messageOf } from '../../engine/words.ts';
@@ -12,7 +12,6 @@ import {
 import { type Route, writeRoute } from '../../playback/links/route.ts';
 import { isOffScript, isReplayed, type PlayerPosition, isUnderWay } from '../../playback/player/position.ts';
 import { invitationAt, nextWait } from '../../playback/player/script-positions.ts';
-import type { StopView } from '../../playback/player/stop-view.ts';
 import { writtenRun } from '../../playback/player/written-stage.ts';
 import { readPosition, runNumbered, writeTracks } from '../../playback/player/written-position.ts';
 
@@ -21,13 +20,6 @@ export const unknownStepWarning = (step: string): string =>
   `This lesson has no step “${step}”, so it opened at the beginning.`;
 
 const whatIfWarning = (why: string): string => `The what-if in this link cannot be shown: ${why}.`;
-
-/** The numbered caption of a step's figure. */
-export const figureCaption = (number: number, title: string): string => `Fig. ${number}. ${title}`;
-
-/** The caption on a page that also shows the step's heading, which it does not repeat. */
-export const stopCaption = (number: number, { caption, step }: Pick<StopView, 'caption' | 'step'>): string =>
-  caption === step.title ? '' : figureCaption(number, caption);
 
 /** A position in a lesson. */
 export type LessonRoute = Extract<Route, { page: 'lesson' }>;

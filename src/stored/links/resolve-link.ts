@@ -8,11 +8,11 @@ import { type Lesson, stepCalled } from '../../course/lesson/lesson.ts';
 import type { Playback } from '../../course/lesson/playback/playback.ts';
 import { playbackOf } from '../../course/lesson/playback/recent-playbacks.ts';
 import { correctionNotice } from './corrections.ts';
-import type { LessonSource } from './lesson-source.ts';
 import { currentLessonId } from '../ids/moved-lessons.ts';
 import { currentStop } from '../ids/redirects.ts';
 import { momentCheck } from './revision.ts';
 import { withoutAddedOptions } from '../editions/run-options.ts';
+import type { LessonSource } from '../editions/lesson-called.ts';
 
 /** The parts of a link that depend on the version of the lesson. */
 export interface LessonLink {

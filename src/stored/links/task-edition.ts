@@ -7,12 +7,17 @@ import type { TaskMoves } from '../../playback/links/pages.ts';
 import { attemptOf } from '../../playback/player/task-positions.ts';
 import { readTrack } from '../../playback/player/written-position.ts';
 import { latest } from '../../simulator/drivers/run.ts';
-import { type LoadedLesson, withRuns } from '../../app/parts/course/loaded-lesson.ts';
-import { setupOf } from '../../app/learn/task/task-address.ts';
+import { setupOf } from './revision.ts';
+import type { Lesson } from '../../course/lesson/lesson.ts';
+import type { Protocol } from '../../engine/protocol.ts';
+import type { SecondRun } from '../../playback/player/lesson-player.ts';
+import { chooseEdition } from '../editions/choose-edition.ts';
+import { CURRENT_RELEASE } from '../../course/lesson/course/version.ts';
 
-/** A lesson with a task, and whatever else its page needs of the same edition. */
-interface TaskPage {
-  readonly loaded: LoadedLesson;
+interface TaskLesson {
+  readonly lesson: Lesson;
+  readonly protocol: Protocol;
+  readonly beside: SecondRun | undefined;
 }
 
 function acceptsMoves(open: OpenTask, moves: TaskMoves): boolean {
@@ -27,36 +32,26 @@ function acceptsMoves(open: OpenTask, moves: TaskMoves): boolean {
   }
 }
 
-/** A task may keep its setup, and forbid a move that it used to allow. */
-export function fitOf(
-  { lesson, protocol, beside }: LoadedLesson,
-  moves: TaskMoves,
-): 'whole' | 'setup' | 'none' {
+/** Its one point is that the task allows the moves. A task may keep its setup, and forbid a move that it used to allow. */
+function fitOfMoves({ lesson, protocol, beside }: TaskLesson, moves: TaskMoves): readonly [boolean] | false {
   const open = openLessonTask(lesson, protocol, playbackOf(lesson, protocol, beside?.protocol));
-  if (!open || setupOf(open) !== moves.setup) return 'none';
-  return acceptsMoves(open, moves) ? 'whole' : 'setup';
+  return open !== undefined && setupOf(open) === moves.setup && [acceptsMoves(open, moves)];
 }
 
-/** The newest edition that accepts the moves, or else the newest with their setup, or else today's. Rejects if a download fails. */
-export async function editionFor<Page extends TaskPage>(
+export const acceptsLink = (task: TaskLesson, moves: TaskMoves): boolean =>
+  (fitOfMoves(task, moves) || [false])[0];
+
+/** The newest page that accepts the moves, or else the newest with their setup, or else today's. Rejects if a download fails. */
+export async function editionFor<Page extends { readonly loaded: TaskLesson }>(
   moves: TaskMoves,
   today: Page,
   pageIn: (release: string) => Promise<Page | undefined>,
 ): Promise<Page> {
-  let nearest: Page | undefined;
-  for (const release of [undefined, ...WITH_TASK_LINKS]) {
-    const page = release === undefined ? today : await pageIn(release);
-    const fit = page && fitOf(page.loaded, moves);
-    if (fit === 'whole') return page!;
-    if (fit === 'setup') nearest ??= page;
-  }
-  return nearest ?? today;
-}
-
-/** Undefined if the release has no lesson with this id. */
-export async function lessonIn(id: string, release: string): Promise<TaskPage | undefined> {
-  const { editionsOf, loadEdition } = await import('../editions/editions.ts');
-  if (!editionsOf(id).some((edition) => edition.release === release)) return undefined;
-  const loaded = await withRuns(await loadEdition(id, release));
-  return loaded && { loaded };
+  const load = async (release: string): Promise<Page | undefined> =>
+    release === CURRENT_RELEASE ? today : await pageIn(release);
+  const chosen = await chooseEdition([CURRENT_RELEASE, ...WITH_TASK_LINKS], async (release) => {
+    const page = await load(release);
+    return page !== undefined && fitOfMoves(page.loaded, moves);
+  });
+  return (await load(chosen ?? CURRENT_RELEASE))!;
 }

@@ -1,34 +1,23 @@
 /** Matches saved answers with the questions of the current version of a lesson. */
+import * as v from 'valibot';
 import { isOwn } from '../../course/lesson/ids/id.ts';
 import { isCorrectAnswer, type Lesson, type Prediction } from '../../course/lesson/lesson.ts';
 import { identityOf, questionsOf } from '../../course/lesson/questions.ts';
-import { currentOption, currentQuestion } from '../ids/redirects.ts';
+import { currentOption } from '../ids/redirects.ts';
+import { short } from '../../playback/player/validation.ts';
 
-export interface SavedAnswer {
+export const answerFields = {
   /** The ids of the chosen options. */
-  readonly options: readonly string[];
+  options: v.pipe(v.array(short(100)), v.readonly()),
   /** Absent until the answer has been revealed, and for a poll. */
-  readonly right?: boolean | undefined;
+  right: v.optional(v.boolean()),
   /** The id of the question's step. */
-  readonly step?: string | undefined;
-}
+  step: v.optional(short(200)),
+};
+export type SavedAnswer = Readonly<v.InferOutput<v.ObjectSchema<typeof answerFields, undefined>>>;
 
 /** Answers by question name. */
 export type SavedAnswers<T = SavedAnswer> = Readonly<Record<string, T>>;
-
-/** Applies the redirects. Where two answers end up at one question, `prefer` chooses. */
-export function redirected<T extends SavedAnswer>(
-  saved: readonly (readonly [name: string, answer: T])[],
-  prefer: (a: T, b: T) => T,
-): SavedAnswers<T> {
-  const answers = new Map<string, T>();
-  for (const [name, old] of saved) {
-    const answer = { ...old, options: old.options.map((id) => currentOption(name, id)) };
-    const other = answers.get(currentQuestion(name));
-    answers.set(currentQuestion(name), other ? prefer(other, answer) : answer);
-  }
-  return Object.fromEntries(answers);
-}
 
 /** The id that an option, saved under the question `name`, has in this edition of the question. */
 export const optionIn = ({ options }: Prediction, name: string, id: string): string =>

@@ -8,21 +8,21 @@ import { embeddedLesson } from '../../app/teach/embed/embedded-lesson.ts';
 import { changesIn } from '../lectures/changes.ts';
 import { withItemChanged } from '../../course/lecture/edits.ts';
 import { parseLecture } from '../../course/lecture/parse.ts';
-import { withInferredReleases } from '../../course/lecture/releases.ts';
 import type { Demo } from '../../course/lesson/course/demo.ts';
 import type { Step } from '../../course/lesson/lesson.ts';
-import { releasesWithLectures } from '../editions/released-steps.ts';
 import { demoOutline } from '../editions/step-outline.ts';
 import { isOnScript } from '../../../tools/testing/players.ts';
+import { restoreLecture } from '../lectures/restore-lecture.ts';
+import { EARLIER_RELEASES, WITH_DEMOS } from '../editions/releases.ts';
 
 const demos = new Map(readDemos('lessons', [...course.values()]).map((demo) => [demo.id, demo]));
 
 const libraryOf = (demo: Demo) => ({ ids: [], load: () => Promise.resolve(demoOutline(demo)) });
-const lectureOf = ({ lectureText }: DemoFixture) => withInferredReleases(parseLecture(lectureText).lecture!);
+const lectureOf = ({ lectureText }: DemoFixture) => restoreLecture(parseLecture(lectureText).lecture!);
 
-describe.each(Object.entries(releasesWithLectures).filter(([, { loadDemos }]) => loadDemos))(
-  'the demonstrations of %s',
-  (release, { name }) => {
+describe.each(EARLIER_RELEASES.filter(({ release }) => WITH_DEMOS.includes(release)))(
+  'the demonstrations of $release',
+  ({ release, name }) => {
     const released = fixture<DemoFixture[]>(name, 'demos');
 
     it('keep their ids', () => {

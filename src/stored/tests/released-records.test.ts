@@ -4,11 +4,12 @@ import type { RecordFixture } from '../../../tools/release/fixtures.ts';
 import { course, fixture, own, play, releases } from '../../../tools/release/test-support.ts';
 import { embeddedLesson } from '../../app/teach/embed/embedded-lesson.ts';
 import type { LessonRecord } from '../grades/lesson-record.ts';
-import { migratedVotes, readSavedSession } from '../../app/parts/presentation/saved-session.ts';
+import { readSavedSession } from '../../app/parts/presentation/saved-session.ts';
 import { textEnclosed } from '../../playback/links/embedded-source.ts';
 import { questionsOf } from '../../course/lesson/questions.ts';
 import { pickKey } from '../../playback/player/lesson-player.ts';
 import { currentQuestion, currentStop } from '../ids/redirects.ts';
+import { restoreVotes } from '../progress/restore-presentation.ts';
 
 describe.each(releases)('saved by %s', (release) => {
   const storage = fixture<StorageFixture & { ownRecord: RecordFixture }>(release, 'storage');
@@ -37,7 +38,7 @@ describe.each(releases)('saved by %s', (release) => {
     expect(saved.hall).toMatchObject({ theme: 'night', blackout: 'none' });
     const lesson = course.get(currentStop('raft-log-repair', 'nap')[0])!;
     const question = questionsOf(lesson).find(({ name }) => name === currentQuestion('raft-log-repair/nap'))!;
-    const votes = await migratedVotes(saved, lesson);
+    const votes = await restoreVotes(saved, lesson);
     expect(votes[pickKey(question, question.block)]!.rounds[0]).toEqual(
       question.prediction.options.map(({ id }) => (id === secondOption(release) ? 3 : 0)),
     );

@@ -33,13 +33,9 @@ import { emptyLecture, type Lecture, newItem } from '../../course/lecture/lectur
 import { parseLecture } from '../../course/lecture/parse.ts';
 import { withRelease } from '../../course/lecture/releases.ts';
 import { writeLecture } from '../../course/lecture/write.ts';
-import {
-  compareReleases,
-  currentPlace,
-  releasedOutline,
-  releasedOutlines,
-  releasesWithLectures,
-} from '../editions/released-steps.ts';
+import { currentPlace, releasedOutline, releasedOutlines } from '../editions/released-steps.ts';
+import { compareReleases } from '../../course/lesson/course/version.ts';
+import { EARLIER_RELEASES, WITH_LECTURES } from '../editions/releases.ts';
 
 beforeEach(() => {
   stubLocalStorage();
@@ -181,88 +177,91 @@ const askedIn = async ({ items }: Lecture): Promise<Asked> => [
   ),
 ];
 
-describe.each(Object.entries(releasesWithLectures))('work from %s', async (release, { name }) => {
-  const steps = (await releasedOutlines('step', release)).map(({ id }) => id);
-  const lessons = [...new Set(steps.map((id) => id.split('/')[0]!))];
+describe.each(EARLIER_RELEASES.filter(({ release }) => WITH_LECTURES.includes(release)))(
+  'work from $release',
+  async ({ release, name }) => {
+    const steps = (await releasedOutlines('step', release)).map(({ id }) => id);
+    const lessons = [...new Set(steps.map((id) => id.split('/')[0]!))];
 
-  async function expectLessonKept(lesson: string) {
-    await expectKept(
-      await exported(await lectureOf(`lesson/${lesson}`)),
-      release,
-      await askedInLesson(lesson, release),
-      lessonAssignmentId(lesson),
-    );
-  }
-
-  for (const [i, lesson] of lessons.entries()) {
-    const tags = i % 16 === 0 || lesson === 'raft-one-leader' ? [] : ['slow'];
-    it(`on the lesson ${lesson}`, { tags }, () => expectLessonKept(lesson));
-    it(`on ${lesson}, after questions and a lesson were deleted`, { tags }, () => {
-      reviseCourse();
-      return expectLessonKept(lesson);
-    });
-  }
-
-  it('on a lecturer’s selection, before and after an update is accepted', { tags: ['slow'] }, async () => {
-    const demos = (await releasedOutlines('demo', release)).map(({ id }) => quizOf(release, [id], 'demo'));
-    for (const quiz of [
-      ...demos,
-      ...lessons.map((lesson) =>
-        quizOf(
-          release,
-          steps.filter((id) => id.startsWith(`${lesson}/`)),
-        ),
-      ),
-    ]) {
-      const [asked, page, updated] = [
-        await askedIn(quiz),
-        await exported(quiz),
-        await exported(await accepted(quiz)),
-      ];
-      await expectKept(page, release, asked);
-      await expectKept(updated, release, asked, 'quiz', [1]);
-      // Begun in this release, which records the steps.
-      const lms = lmsWith('');
-      await scoreOf(lms.open(page));
-      const session = await finished(lms.open(updated));
-      session.close();
-      expect
-        .soft(
-          rowsOf(session)
-            .map((one) => [one.name, one.score])
-            .sort(),
-        )
-        .toEqual(asked.map(([one]) => [one, 1]).sort());
-    }
-  });
-
-  it(
-    'on each ready-made lecture, on its file and on a copy',
-    { tags: release === '1.0.0' ? [] : ['slow'] },
-    async () => {
-      const lectures = new Map(
-        fixture<LectureFixture[]>(name, 'lectures').map(({ lecture }) => [
-          lecture.id,
-          withRelease(lecture, release),
-        ]),
+    async function expectLessonKept(lesson: string) {
+      await expectKept(
+        await exported(await lectureOf(`lesson/${lesson}`)),
+        release,
+        await askedInLesson(lesson, release),
+        lessonAssignmentId(lesson),
       );
-      for (const [id, then] of [...lectures].filter(([one]) => isReadyMade(one))) {
-        const asked = (await askedIn(then)).map(([one]) => one);
-        const problems = then.items.flatMap(({ kind, target }) => (kind === 'practice' ? target : []));
-        for (const now of [await findLecture(id), then, { ...then, id: 'copy' }]) {
-          const { exercises } = await assignmentFor(
-            await exported(now),
-            workOf(
-              release,
-              [...asked, ...problems].map((one) => row(one)),
-            ),
-          );
-          expect.soft(exercises.map((one) => one.name).sort(), id).toEqual([...asked, ...problems].sort());
-        }
+    }
+
+    for (const [i, lesson] of lessons.entries()) {
+      const tags = i % 16 === 0 || lesson === 'raft-one-leader' ? [] : ['slow'];
+      it(`on the lesson ${lesson}`, { tags }, () => expectLessonKept(lesson));
+      it(`on ${lesson}, after questions and a lesson were deleted`, { tags }, () => {
+        reviseCourse();
+        return expectLessonKept(lesson);
+      });
+    }
+
+    it('on a lecturer’s selection, before and after an update is accepted', { tags: ['slow'] }, async () => {
+      const demos = (await releasedOutlines('demo', release)).map(({ id }) => quizOf(release, [id], 'demo'));
+      for (const quiz of [
+        ...demos,
+        ...lessons.map((lesson) =>
+          quizOf(
+            release,
+            steps.filter((id) => id.startsWith(`${lesson}/`)),
+          ),
+        ),
+      ]) {
+        const [asked, page, updated] = [
+          await askedIn(quiz),
+          await exported(quiz),
+          await exported(await accepted(quiz)),
+        ];
+        await expectKept(page, release, asked);
+        await expectKept(updated, release, asked, 'quiz', [1]);
+        // Begun in this release, which records the steps.
+        const lms = lmsWith('');
+        await scoreOf(lms.open(page));
+        const session = await finished(lms.open(updated));
+        session.close();
+        expect
+          .soft(
+            rowsOf(session)
+              .map((one) => [one.name, one.score])
+              .sort(),
+          )
+          .toEqual(asked.map(([one]) => [one, 1]).sort());
       }
-    },
-  );
-});
+    });
+
+    it(
+      'on each ready-made lecture, on its file and on a copy',
+      { tags: release === '1.0.0' ? [] : ['slow'] },
+      async () => {
+        const lectures = new Map(
+          fixture<LectureFixture[]>(name, 'lectures').map(({ lecture }) => [
+            lecture.id,
+            withRelease(lecture, release),
+          ]),
+        );
+        for (const [id, then] of [...lectures].filter(([one]) => isReadyMade(one))) {
+          const asked = (await askedIn(then)).map(([one]) => one);
+          const problems = then.items.flatMap(({ kind, target }) => (kind === 'practice' ? target : []));
+          for (const now of [await findLecture(id), then, { ...then, id: 'copy' }]) {
+            const { exercises } = await assignmentFor(
+              await exported(now),
+              workOf(
+                release,
+                [...asked, ...problems].map((one) => row(one)),
+              ),
+            );
+            expect.soft(exercises.map((one) => one.name).sort(), id).toEqual([...asked, ...problems].sort());
+          }
+        }
+      },
+    );
+  },
+);
 
 describe('a lesson that 1.0.0 merged', () => {
   it('finds the work of 0.10.0 in the student’s browser', async () => {
@@ -439,7 +438,7 @@ describe('a question that 0.10.0 replaced', async () => {
   });
 });
 
-it.each(Object.keys(releasesWithLectures))(
+it.each(WITH_LECTURES)(
   'a quiz of one step of %s shares a table with its update, and not with a namesake on another step',
   async (release) => {
     const tablesOf = (...quizzes: readonly (readonly string[])[]) =>

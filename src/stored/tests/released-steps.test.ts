@@ -7,9 +7,10 @@ import { emptyLecture, isFromLesson, newItem } from '../../course/lecture/lectur
 import { parseLecture } from '../../course/lecture/parse.ts';
 import { findStep } from '../../course/lecture/targets.ts';
 import { currentQuestion } from '../ids/redirects.ts';
-import { releasesWithLectures } from '../editions/released-steps.ts';
+import { currentPlace, releasedOutlines } from '../editions/released-steps.ts';
 import { outlineOf } from '../editions/step-outline.ts';
 import { CURRENT_RELEASE } from '../../course/lesson/course/version.ts';
+import { WITH_LECTURES } from '../editions/releases.ts';
 
 /** The course still asks these, but a step or demonstration that keeps its subject no longer does. */
 const DETACHED_QUESTIONS: readonly string[] = [
@@ -34,11 +35,11 @@ const outlines = new Map([...course].map(([id, lesson]) => [id, outlineOf(lesson
 const library = { ids: [...outlines.keys()], load: (id: string) => Promise.resolve(outlines.get(id)!) };
 const asked = new Set([...outlines.values()].flatMap(({ steps }) => steps.flatMap(({ asks }) => asks)));
 
-describe.each(Object.entries(releasesWithLectures))('the steps of %s', async (release, { load }) => {
+describe.each(WITH_LECTURES)('the steps of %s', async (release) => {
   const steps = await Promise.all(
-    (await load()).default.map(async (then) => {
+    (await releasedOutlines('step', release)).map(async (then) => {
       const item = { ...newItem('step', then.id), release };
-      const { lesson, index } = await findStep(item, library);
+      const { lesson, index } = await findStep(currentPlace(item), library);
       const [change] = await changesIn({ ...emptyLecture(''), items: [item] }, library);
       return { then, now: lesson.steps[index]!, change };
     }),
@@ -52,7 +53,7 @@ describe.each(Object.entries(releasesWithLectures))('the steps of %s', async (re
     );
     expect(
       astray.map(({ then }) => then.id),
-      'add these to `moved` in released-steps.ts',
+      'add these to MOVED_CONTENT in released-steps.ts',
     ).toEqual([]);
   });
 
@@ -74,7 +75,7 @@ it('the ready-made lectures record this release, which has no snapshot yet', () 
     .flatMap((name) => parseLecture(readFileSync(`lectures/${name}`, 'utf8')).lecture!.items)
     .flatMap(({ kind, release }) => (isFromLesson(kind) ? [release] : []));
   expect(new Set(releases)).toEqual(new Set([CURRENT_RELEASE]));
-  expect(releasesWithLectures).not.toHaveProperty([CURRENT_RELEASE]);
+  expect(WITH_LECTURES).not.toContain(CURRENT_RELEASE);
 });
 
 it.each([

@@ -22,12 +22,12 @@ import { browserStorage } from '../../app/teach/assign/student/storage.ts';
 import { readWork } from '../grades/suspend-data.ts';
 import { prepareLecture } from '../../app/teach/lectures/content/load-lecture.ts';
 import { parseLecture } from '../../course/lecture/parse.ts';
-import { withInferredReleases } from '../../course/lecture/releases.ts';
 import { problemKinds } from '../../course/practice/catalog.ts';
 import { generateProblem } from '../../course/practice/generate.ts';
 import { grade } from '../../course/practice/grade.ts';
 import { EARLIER_RELEASES } from '../editions/releases.ts';
 import { CLASS_LIMITS } from '../../playback/voting/limits.ts';
+import { restoreLecture } from '../lectures/restore-lecture.ts';
 
 describe.each(releasesWith('teaching'))('of %s', (release) => {
   const teaching = fixture<TeachingFixture>(release, 'teaching');
@@ -37,7 +37,7 @@ describe.each(releasesWith('teaching'))('of %s', (release) => {
     async (id, { text, lecture }) => {
       const parsed = parseLecture(text);
       expect(parsed).toMatchObject({ lecture, problems: [] });
-      const { items } = await prepareLecture(id, await withInferredReleases(parsed.lecture!, true));
+      const { items } = await prepareLecture(id, await restoreLecture(parsed.lecture!, true));
       if (id.endsWith('-lecture'))
         expect(new Set(items.flatMap(({ item }) => item.release ?? []))).toEqual(
           new Set([EARLIER_RELEASES.find(({ name }) => name === release)!.release]),
@@ -62,7 +62,7 @@ describe.each(releasesWith('teaching'))('of %s', (release) => {
     const items = new Map(Object.entries(teaching.assignmentStorage));
     vi.stubGlobal('localStorage', { getItem: (name: string) => items.get(name) ?? null });
     const lecture = parseLecture(teaching.lectureText).lecture!;
-    const exported = await prepareLecture(lecture.id, await withInferredReleases(lecture));
+    const exported = await prepareLecture(lecture.id, await restoreLecture(lecture));
     const results = readResults(new TextEncoder().encode(teaching.resultsFile), 'results.json');
     if (typeof results === 'string') throw new Error(results);
     const totals = totalsOf(results.exercises);

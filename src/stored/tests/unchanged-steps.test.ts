@@ -7,8 +7,9 @@ import { emptyLecture, newItem } from '../../course/lecture/lecture.ts';
 import type { Lesson } from '../../course/lesson/lesson.ts';
 import { questionsOf } from '../../course/lesson/questions.ts';
 import { currentOption, currentQuestion } from '../ids/redirects.ts';
-import { currentStepIds, releasesWithLectures } from '../editions/released-steps.ts';
+import { currentStepIds } from '../editions/released-steps.ts';
 import { outlineOf } from '../editions/step-outline.ts';
+import { WITH_LECTURES } from '../editions/releases.ts';
 
 const outlines = new Map([...course].map(([id, lesson]) => [id, outlineOf(lesson)]));
 const library = { ids: [...outlines.keys()], load: (id: string) => Promise.resolve(outlines.get(id)!) };
@@ -38,7 +39,7 @@ function contentOf(lesson: Lesson) {
 
 const today = new Map([...course].map(([id, lesson]) => [id, contentOf(lesson)]));
 
-it.each(Object.entries(releasesWithLectures))('in %s', async (release) => {
+it.each(WITH_LECTURES)('in %s', async (release) => {
   const silent: string[] = [];
   let compared = 0;
   for (const lesson of Object.keys((await releasedCourse(release)).lessons))

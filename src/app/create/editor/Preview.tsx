@@ -15,9 +15,9 @@ import { InlineText } from '../../parts/stop/ProseView.tsx';
 import { useStableCallback } from '../../../views/shared/drawing/memo.ts';
 import '../../parts/workbench/workbench.css';
 import { RuleCard } from '../../parts/workbench/lazy-parts.ts';
-import { stopCaption } from '../../../stored/links/open-lesson.ts';
 import { useStopView } from '../../parts/stop/useStopView.ts';
 import { Overview } from '../../parts/stop/lazy-overview.ts';
+import { stopCaption } from '../../../playback/player/stop-view.ts';
 
 /** Give the preview a new React key for each version of the lesson. */
 export interface PreviewProps {

@@ -9,7 +9,6 @@ import type { Player } from '../../../playback/player/player.ts';
 import { stateModelOf } from '../../../protocols/kit/states/model.ts';
 import { goalOf } from '../../parts/checker/goal.ts';
 import type { Route } from '../../../playback/links/route.ts';
-import { openingPlayer } from '../../../playback/lab/open-run.ts';
 import { RECORDED_RUN } from '../../../playback/lab/recorded-run.ts';
 import { decidesOnce, workloadOf } from '../../../playback/lab/workload.ts';
 import type { StateOrigin } from '../../../playback/lab/reach-state.ts';
@@ -20,6 +19,7 @@ import type { ChosenView } from '../../parts/workbench/picture-choice.ts';
 import { readView } from './chosen-view.ts';
 import type { LabPanel } from './LabColumn.tsx';
 import { protocols } from '../../../protocols/index.ts';
+import { restoreLabLink } from '../../../stored/links/lab-link.ts';
 
 /** The route of the lab page. */
 export type LabRoute = Extract<Route, { page: 'lab' }>;
@@ -174,7 +174,7 @@ export function* openingLab(
   const scenario = route.scenario || (card?.scenario ?? '');
   const isScripted = protocol.scenarios.find(({ id }) => id === scenario)?.script !== undefined;
   const options = (!isScripted && card?.options) || route.options;
-  const { warnings: runWarnings, ...opened } = yield* openingPlayer(
+  const { warnings: runWarnings, ...opened } = yield* restoreLabLink(
     protocol,
     { ...route, scenario, options },
     {

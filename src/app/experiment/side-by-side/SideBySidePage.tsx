@@ -25,12 +25,7 @@ import { ReplayProgress } from '../lab/ReplayProgress.tsx';
 import { PlaybackControls } from '../../parts/workbench/PlaybackControls.tsx';
 import { usePlayer, useTitle } from '../../parts/workbench/hooks.ts';
 import { useShortcuts } from '../../shell/keyboard.ts';
-import {
-  partialReplayWarning,
-  opening,
-  type OpenRun,
-  revisionNotices,
-} from '../../../playback/lab/open-run.ts';
+import { partialReplayWarning, opening, type OpenRun } from '../../../playback/lab/open-run.ts';
 import { type Route, writeRoute } from '../../../playback/links/route.ts';
 import { labShortcuts } from '../../parts/controls/lab-shortcuts.ts';
 import { usePage } from '../../parts/controls/usePage.ts';
@@ -40,6 +35,7 @@ import { RuleCard, SelectionMenu } from '../../parts/workbench/lazy-parts.ts';
 import { PageDialogs } from '../../parts/dialogs/PageDialogs.tsx';
 import { keepAddress } from '../../shell/address.ts';
 import { HealInBar, useCanHeal } from '../../parts/workbench/heal-in-bar.ts';
+import { revisionNotices, withLinkedSeed } from '../../../stored/links/lab-link.ts';
 
 type BesideRoute = Extract<Route, { page: 'beside' }>;
 
@@ -55,7 +51,7 @@ interface Opened {
 }
 
 function* openingBeside([left, right]: Protocols, route: BesideRoute): Replay<Opened> {
-  const one = yield* opening(left, { ...route.left, seed: route.seed });
+  const one = yield* opening(left, withLinkedSeed(left, { ...route.left, seed: route.seed }));
   const other = yield* opening(right, { ...route.right, seed: route.seed ?? one.seed });
   const ends = [one, other].map(({ run }) => latest(run).world.now);
   let t = route.at === undefined ? Math.max(...ends) : route.at / 1000;

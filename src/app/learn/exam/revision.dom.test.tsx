@@ -14,8 +14,8 @@ import { loaded, openPage, option } from '../../../../tools/testing/pages.tsx';
 import { keyPointsOf, plain, plainProse } from '../../../course/lesson/lesson.ts';
 import { gradedQuestionsOf, inFileOrder } from '../../../course/lesson/questions.ts';
 import { storedAnswers } from '../../parts/course/answers.ts';
-import { currentLesson } from '../../parts/course/load-lesson.ts';
 import { updateTable } from '../../shell/stored-table.ts';
+import { currentLesson } from '../../../stored/editions/lesson-called.ts';
 
 withCleanPage();
 

@@ -17,13 +17,7 @@ import { Workbench } from '../../parts/workbench/Workbench.tsx';
 import { presentingStore, isPresenting, present } from '../../shell/presenting.ts';
 import { usePlayer, useTitle } from '../../parts/workbench/hooks.ts';
 import { useEarlyKey, useShortcuts } from '../../shell/keyboard.ts';
-import {
-  stopCaption,
-  addressOf,
-  endOf,
-  type LessonRoute,
-  openLesson,
-} from '../../../stored/links/open-lesson.ts';
+import { addressOf, endOf, type LessonRoute, openLesson } from '../../../stored/links/open-lesson.ts';
 import { allProgress, noteProgress } from '../../parts/course/progress.ts';
 import { lessonShortcuts } from '../../parts/controls/shortcuts.ts';
 import { usePage } from '../../parts/controls/usePage.ts';
@@ -34,6 +28,7 @@ import { useStopView } from '../../parts/stop/useStopView.ts';
 import { isUnderWay } from '../../../playback/player/position.ts';
 import { isEnding } from '../../../course/lesson/stops.ts';
 import { PropertyStatus } from '../../parts/workbench/PropertyStatus.tsx';
+import { stopCaption } from '../../../playback/player/stop-view.ts';
 
 // Presentation mode loads after the lesson.
 const PresentationLayer = lazyPart(

@@ -2,8 +2,9 @@
 import type { Puzzle } from '../../../course/lesson/course/puzzle.ts';
 import type { TaskMoves } from '../../../playback/links/pages.ts';
 import type { LoadedLesson } from '../../parts/course/loaded-lesson.ts';
-import { editionFor, lessonIn } from '../../../stored/links/task-edition.ts';
+import { editionFor } from '../../../stored/links/task-edition.ts';
 import { loadPuzzle } from './load-puzzle.ts';
+import { lessonIn } from '../../parts/course/load-lesson.ts';
 
 export interface LoadedPuzzle {
   readonly puzzle: Puzzle;

@@ -50,7 +50,7 @@ function Unsolved({ unsolved }: Pick<PathEnd, 'unsolved'>): ReactElement | null 
   });
   return (
     <Folded title={`Try ${counts.join(' and ')}`} isOpen={left.length <= MAX_UNFOLDED || isBack}>
-      {/* Releases before 1.2.0 saved no challenges, so the reader may well have solved these. */}
+      {/* Challenges were not always saved, so the reader may well have solved these. */}
       <p className="detail">This browser has no record of your own solution to these.</p>
       <dl ref={list}>
         {unsolved.map(

@@ -5,15 +5,16 @@ import type { RouteOf } from '../../../playback/links/route.ts';
 import { LoadFailureNotice, Loading } from '../../../views/ui/lazy.tsx';
 import type { LoadedLesson } from '../../parts/course/loaded-lesson.ts';
 import { useAsync } from '../../shell/useAsync.ts';
-import { editionFor, fitOf, lessonIn } from '../../../stored/links/task-edition.ts';
+import { acceptsLink, editionFor } from '../../../stored/links/task-edition.ts';
 import { SummaryPage } from './SummaryPage.tsx';
+import { lessonIn } from '../../parts/course/load-lesson.ts';
 
 export function EndPage({
   route,
   ...loaded
 }: LoadedLesson & { readonly route: RouteOf<'end'> }): ReactElement {
   const { lesson: id, moves } = route;
-  const [link] = useState(() => moves && fitOf(loaded, moves) !== 'whole' && { id, moves, loaded });
+  const [link] = useState(() => moves && !acceptsLink(loaded, moves) && { id, moves, loaded });
   return link ? <EarlierSummary {...link} /> : <SummaryPage {...loaded} />;
 }
 

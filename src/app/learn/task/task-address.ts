@@ -1,6 +1,6 @@
 /** Keeps a task's moves in the address of its page, so that a reload or a link has them. */
 import { useEffect } from 'react';
-import { momentCheck } from '../../../stored/links/revision.ts';
+import { setupOf } from '../../../stored/links/revision.ts';
 import { type OpenTask } from '../../../course/lesson/task/task.ts';
 import { messageOf } from '../../../engine/words.ts';
 import type { TaskMoves } from '../../../playback/links/pages.ts';
@@ -15,10 +15,6 @@ export function taskRoute(): RouteOf<'end' | 'puzzles'> | undefined {
   const route = readRoute(location.hash);
   return route.page === 'end' || route.page === 'puzzles' ? route : undefined;
 }
-
-/** Moves name moments and messages by number, so they fit only the very setup in which they were made. */
-export const setupOf = ({ run, base }: OpenTask): string =>
-  `${base}.${momentCheck(run.branch.moments[base]!.world)}`;
 
 /** Undefined at the start. A move that is still being drawn counts. */
 export function writeMoves(open: OpenTask, player: Player): TaskMoves | undefined {

@@ -1,84 +1,32 @@
 /** The user's answers, saved in this browser for the summary of a lesson and for review. */
-import * as v from 'valibot';
-import { optionIdAt, questionIdAt } from '../../../stored/ids/positional-ids.ts';
-import { redirects } from '../../../stored/ids/redirects.ts';
-import {
-  hasSameVerdict,
-  pickedIn,
-  redirected,
-  type SavedAnswers,
-  withRewordings,
-} from '../../../stored/progress/saved-answers.ts';
-import { editionIn, isOwn } from '../../../course/lesson/ids/id.ts';
+import { isWithdrawn } from '../../../stored/ids/redirects.ts';
+import { pickedIn, type SavedAnswers } from '../../../stored/progress/saved-answers.ts';
 import { isCorrectAnswer, type Lesson } from '../../../course/lesson/lesson.ts';
 import {
   gradedQuestionsOf,
   fileIndexes,
-  inFileOrder,
   optionIds,
   type Question,
   questionsOf,
 } from '../../../course/lesson/questions.ts';
-import { short, upTo } from '../../../playback/player/validation.ts';
 import { type LessonPlayer, pickKey } from '../../../playback/player/lesson-player.ts';
 import { requestPersistence } from '../../shell/persistence.ts';
 import { readTable, type StoredTable, updateTable } from '../../shell/stored-table.ts';
-
-/** 11bb933 saved neither `options` nor `step`, and named a question `lesson/step/n`. */
-const schema = v.object({
-  /** The indexes that the chosen options had at the time, and their ids. */
-  picked: v.pipe(v.array(upTo(100)), v.maxLength(100), v.readonly()),
-  options: v.optional(v.pipe(v.array(short(100)), v.readonly())),
-  step: v.optional(short(200)),
-  right: v.boolean(),
-  /** In ms since 1970. */
-  when: upTo(Number.MAX_SAFE_INTEGER),
-});
-type StoredAnswer = Readonly<v.InferOutput<typeof schema>>;
-
-export type Answer = StoredAnswer & { readonly options: readonly string[] };
-
-export const isStoredAnswer = (value: unknown): value is StoredAnswer => v.is(schema, value);
+import {
+  type Answer,
+  isStoredAnswer,
+  restoreAnswers,
+  restoreAnswersIn,
+  type StoredAnswer,
+} from '../../../stored/progress/restore-answers.ts';
 
 export const storedAnswers = (): StoredTable<StoredAnswer> => readTable('answers', isStoredAnswer);
 
-const namedAnswers = (): readonly (readonly [name: string, Answer])[] =>
-  Object.entries(storedAnswers().entries).map(([name, answer]): [string, Answer] => {
-    const [lesson = '', step = '', n] = name.split('/');
-    const options = answer.options ?? answer.picked.map(optionIdAt);
-    return [
-      n === undefined || isOwn(lesson) ? name : `${lesson}/${questionIdAt(step, Number(n))}`,
-      { ...answer, options },
-    ];
-  });
-
 /** The latest answer to each question, by the question's current name. */
-export const allAnswers = (): SavedAnswers<Answer> =>
-  redirected(namedAnswers(), (a, b) => (b.when > a.when ? b : a));
+export const allAnswers = (): SavedAnswers<Answer> => restoreAnswers(storedAnswers().entries);
 
-/** The answered questions of a lesson. `picked` refers to the options as they are now, and is empty if they changed. */
-export function answersIn(lesson: Lesson): readonly (readonly [Question, Answer])[] {
-  // An earlier edition has the names under which its answers were saved.
-  const answers = editionIn(lesson.id)
-    ? Object.fromEntries(namedAnswers())
-    : withRewordings(lesson, allAnswers());
-  const questions = gradedQuestionsOf(lesson);
-  return questions.flatMap((question) => {
-    const { name, step, prediction } = question;
-    // In a user's lesson, an answer from 11bb933 can be found only by position.
-    const n = questions.filter((other) => other.step === step).indexOf(question);
-    const old = answers[`${lesson.id}/${lesson.steps[step]!.id}/${n}`];
-    const answer =
-      answers[name] ?? (old && { ...old, options: optionIds(inFileOrder(prediction), old.picked) });
-    if (!answer) return [];
-    return [
-      [
-        question,
-        { ...answer, picked: hasSameVerdict(prediction, answer) ? pickedIn(prediction, answer) : [] },
-      ] as const,
-    ];
-  });
-}
+export const answersIn = (lesson: Lesson): readonly (readonly [Question, Answer])[] =>
+  restoreAnswersIn(lesson, storedAnswers().entries);
 
 /** Option ids by question name. Unlike the saved answers, they end with the visit, so a later one can answer afresh. */
 const recent = new Map<string, readonly string[]>();
@@ -142,9 +90,7 @@ export const mistakesIn = (
   Object.entries(answers)
     .filter(
       ([name, { right }]) =>
-        !right &&
-        redirects.questions.get(name) !== null &&
-        lessons.some(({ id }) => name.startsWith(`${id}/`)),
+        !right && !isWithdrawn(name) && lessons.some(({ id }) => name.startsWith(`${id}/`)),
     )
     .sort(([, a], [, b]) => a.when - b.when)
     .map(([name]) => name);

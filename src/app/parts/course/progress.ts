@@ -1,65 +1,29 @@
 /** How far the user has come in each lesson. */
-import { movedLessons, renamedLessons } from '../../../stored/ids/moved-lessons.ts';
 import { plainId } from '../../../course/lesson/ids/id.ts';
 import type { Lesson } from '../../../course/lesson/lesson.ts';
 import { requestPersistence } from '../../shell/persistence.ts';
-import { isTable, readTable, type StoredTable, type Table, updateTable } from '../../shell/stored-table.ts';
-
-/** Progress in one lesson. The optional fields are missing from earlier releases' records. */
-export interface Progress {
-  /** The index of the furthest step reached, as of the last visit, and its id. */
-  readonly furthest: number;
-  readonly step?: string | undefined;
-  /** The ids of the steps that have been on screen. */
-  readonly seen?: readonly string[] | undefined;
-  readonly done: boolean;
-  /** The address last visited, and when, in ms since 1970. */
-  readonly at?: string | undefined;
-  readonly when?: number | undefined;
-}
+import { readTable, type StoredTable, type Table, updateTable } from '../../shell/stored-table.ts';
+import { isProgress, type Progress, restoreProgress } from '../../../stored/progress/restore-progress.ts';
 
 /** Progress by lesson. */
 export type AllProgress = Table<Progress>;
 
-export const isProgress = (value: unknown): value is Progress =>
-  isTable(value) && Number.isInteger(value.furthest) && typeof value.done === 'boolean';
-
 export const storedProgress = (): StoredTable<Progress> => readTable('progress', isProgress);
 
-/**
- * Progress in today's lessons. One without a record has that of its former name. Of a lesson that was merged into it, it
- * has only the place at which to continue, because the user has not seen the rest.
- */
-export function allProgress(): AllProgress {
-  const all = { ...storedProgress().entries };
-  for (const [former, current] of movedLessons) {
-    const old = all[former];
-    delete all[former];
-    if (old)
-      all[current] ??= renamedLessons.has(former)
-        ? old
-        : { furthest: 0, done: false, at: old.done ? undefined : old.at, when: old.when };
-  }
-  return all;
-}
-
-/** The finished lessons that have since been merged into others. */
-export function finishedEarlier(): readonly string[] {
-  const { entries } = storedProgress();
-  return [...movedLessons.keys()].filter((id) => entries[id]?.done && !renamedLessons.has(id));
-}
+/** Progress in today's lessons. */
+export const allProgress = (): AllProgress => restoreProgress(storedProgress().entries);
 
 /** The address at which to resume an unfinished lesson. */
 export function placeIn(lesson: string): string | undefined {
   const { at, done } = allProgress()[lesson] ?? {};
-  return done || typeof at !== 'string' ? undefined : at;
+  return done ? undefined : at;
 }
 
-/** The steps up to the furthest count as seen, because a record of an earlier release or another browser may not list them. */
-function stepsSeen({ seen, furthest, step }: Progress, steps: Lesson['steps']): readonly string[] {
+/** The steps up to the furthest count as seen, because a record may not list them. */
+function stepsSeen({ seen = [], furthest, step }: Progress, steps: Lesson['steps']): readonly string[] {
   const known = steps.findIndex(({ id }) => id === step);
   const reached = furthest === 0 ? [] : steps.slice(0, (known < 0 ? furthest : known) + 1);
-  return [...(Array.isArray(seen) ? (seen as readonly string[]) : []), ...reached.map(({ id }) => id)];
+  return [...seen, ...reached.map(({ id }) => id)];
 }
 
 /**

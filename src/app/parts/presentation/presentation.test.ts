@@ -13,7 +13,7 @@ import { readAs } from '../../../playback/player/validation.ts';
 import { clockText, paceAt } from './pace.ts';
 import { budgets } from '../../../course/lesson/budgets.ts';
 import { carriedOver, readSavedSession } from './saved-session.ts';
-import { LECTURE_PREFIX } from './sequence.ts';
+import { LECTURE_PREFIX } from '../../../course/lesson/ids/id.ts';
 
 describe('presentation state', () => {
   it('counts votes in the open round, never below zero', () => {

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { sampleLesson } from '../../../../tools/testing/sample-lesson.ts';
-import { ballotsOf, carriedOver, migratedVotes } from './saved-session.ts';
+import { carriedOver } from './saved-session.ts';
+import { ballotsOf, restoreVotes } from '../../../stored/progress/restore-presentation.ts';
 
 it('moves votes with their question and options, and drops those of a removed question', async () => {
   const lesson = sampleLesson();
@@ -16,7 +17,7 @@ it('moves votes with their question and options, and drops those of a removed qu
     ballots: { '7.7': [name, b, 'removed', a], '8.8': ['sample/removed', a] },
     hall: { votes: { '7.7': votes, '8.8': votes } },
   };
-  expect(await migratedVotes(saved as unknown as Parameters<typeof migratedVotes>[0], lesson)).toEqual({
+  expect(await restoreVotes(saved as unknown as Parameters<typeof restoreVotes>[0], lesson)).toEqual({
     [key]: {
       round: 1,
       rounds: [

@@ -3,6 +3,7 @@ import { createContext, type ReactNode } from 'react';
 import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import { writeRoute } from '../../../playback/links/route.ts';
 import { plainProse, type Prose } from '../../../course/lesson/lesson.ts';
+import { LECTURE_PREFIX } from '../../../course/lesson/ids/id.ts';
 
 /** A page of a deck, or a slide's first image. */
 export interface SlidePicture {
@@ -84,17 +85,11 @@ export interface SequenceParts {
 
 export const SequenceContext = createContext<SequenceParts | undefined>(undefined);
 
-/** Starts the id of the lesson that stands for a lecture. */
-export const LECTURE_PREFIX = 'lecture:';
-
 /** What votes, attacks and the timer belong to. */
 export function presentedId(lessonPlayer: SequencedPlayer): string {
   const { sequence, lesson } = lessonPlayer;
   return sequence ? LECTURE_PREFIX + sequence.id : lesson.id;
 }
-
-/** The id of the lecture's item that a part belongs to. */
-export const wholeItemId = (partId: string): string => partId.split('.', 1)[0]!;
 
 /** The address of the presenter view of a lesson, or of a lecture at `path`. */
 export const presenterAddress = (session: string, lesson: string, path: readonly string[] = []): string =>

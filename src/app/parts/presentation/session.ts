@@ -26,11 +26,13 @@ import {
   type SharedPresentation,
   sharedPresentation,
 } from './presentation.ts';
-import { ballotsOf, ballotsSchema, carriedOver, migratedVotes, readSavedSession } from './saved-session.ts';
+import { carriedOver, readSavedSession } from './saved-session.ts';
 import { budgets } from '../../../course/lesson/budgets.ts';
 import { paceAt } from './pace.ts';
-import { LECTURE_PREFIX, type PlayerSequence, presentedId } from './sequence.ts';
+import { type PlayerSequence, presentedId } from './sequence.ts';
 import { keepSession, STORAGE_KEY } from './session-id.ts';
+import { LECTURE_PREFIX } from '../../../course/lesson/ids/id.ts';
+import { ballotsOf, ballotsSchema, restoreVotes } from '../../../stored/progress/restore-presentation.ts';
 
 /** The state that the windows exchange. */
 const sharedSchema = v.object({
@@ -101,7 +103,7 @@ export function joinSession(props: SessionProps): WindowSync {
     );
     // Votes follow a question that has moved to this lesson.
     if (continues ? !isUnchanged : !props.startsOver && formerLessons(lesson).includes(saved.lesson))
-      void migratedVotes(saved, lessonPlayer().lesson).then(
+      void restoreVotes(saved, lessonPlayer().lesson).then(
         (votes) => presentation.setState({ votes }),
         () => undefined,
       );

@@ -4,8 +4,8 @@ import { beforeEach, expect, it } from 'vitest';
 import { sampleLesson } from '../../../../tools/testing/sample-lesson.ts';
 import { movedLessons } from '../../../stored/ids/moved-lessons.ts';
 import { lessonsOf } from '../../../course/lesson/course/order.ts';
-import { entryOf } from '../course/load-lesson.ts';
 import { addToCourse } from './add-to-course.ts';
+import { entryOf } from '../../../stored/editions/lesson-called.ts';
 
 beforeEach(() => {
   const [plan, entries, moved] = [{ ...course }, { ...lessons }, [...movedLessons]];

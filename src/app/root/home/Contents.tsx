@@ -4,8 +4,9 @@ import { plural } from '../../../engine/words.ts';
 import type { LessonCard } from '../../../course/lesson/course/catalog.ts';
 import type { ContentsChapter } from './chapters.ts';
 import { formatMinutes } from '../../parts/course/duration.ts';
-import { type AllProgress, finishedEarlier } from '../../parts/course/progress.ts';
+import { type AllProgress, storedProgress } from '../../parts/course/progress.ts';
 import { lazyPart } from '../../../views/ui/lazy.tsx';
+import { finishedEarlier } from '../../../stored/progress/restore-progress.ts';
 
 const FinishedEarlier = lazyPart(async () => (await import('./FinishedEarlier.tsx')).FinishedEarlier, {
   isWanted: () => false,
@@ -85,7 +86,7 @@ function LessonList({ lessons, progress, mistakes, next, isNumbered }: LessonLis
 }
 
 export function Contents({ chapters, progress, mistakes, next }: ContentsProps): ReactElement {
-  const earlier = finishedEarlier();
+  const earlier = finishedEarlier(storedProgress().entries);
   const isFinished = chapters.every(({ lessons }) => lessons.every(({ id }) => progress[id]?.done));
   return (
     <ol className="contents">

@@ -19,9 +19,9 @@ import {
   storedHistories,
   storedWork,
 } from '../../create/build/work/saved-work.ts';
-import { isStoredAnswer, storedAnswers } from '../../parts/course/answers.ts';
+import { storedAnswers } from '../../parts/course/answers.ts';
 import { choosePath } from '../../parts/course/learning-path.ts';
-import { isProgress, type Progress, storedProgress } from '../../parts/course/progress.ts';
+import { storedProgress } from '../../parts/course/progress.ts';
 import { isSolvedTask, shorterSolution, storedTasks } from '../../parts/course/solved-tasks.ts';
 import { isAttempt, mergedAttempt, storedAttempts } from '../../learn/practice/attempts.ts';
 import type { Lecture } from '../../../course/lecture/lecture.ts';
@@ -36,8 +36,10 @@ import {
   isSavedLecture,
   isUnsavedLecture,
   savedLectures,
-  withPlayedLessons,
 } from '../../teach/lectures/storage/saved-lectures.ts';
+import { withPlayedLessons } from '../../../stored/lectures/restore-lecture.ts';
+import { isStoredAnswer } from '../../../stored/progress/restore-answers.ts';
+import { isProgress, type Progress } from '../../../stored/progress/restore-progress.ts';
 
 /** Large enough for many lessons with images. */
 const MAX_MEGABYTES = 200;

@@ -4,9 +4,9 @@ import { challengeAt, stopOutlinesOf } from '../../../course/lesson/stops.ts';
 import { sameContent } from '../../../engine/fingerprint.ts';
 import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import { stepHref } from '../../learn/reference/step-link.ts';
-import { lessonCalled } from '../../parts/course/load-lesson.ts';
 import { sequenceOf } from '../../parts/presentation/sequence.ts';
 import type { LecturePlayer } from '../lectures/play/lecture-player.ts';
+import { lessonCalled } from '../../../stored/editions/lesson-called.ts';
 
 /** A lecture may exist only in the lecturer's browser, and a demonstration opens ready to present. So phones get the lesson. */
 function sourceOf(lessonPlayer: LessonPlayer): string {

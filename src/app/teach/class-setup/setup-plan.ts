@@ -1,12 +1,11 @@
 /** Works out what `parley class` needs in order to show what is being presented. */
-import { isOwn, fileStemFrom } from '../../../course/lesson/ids/id.ts';
+import { fileStemFrom, isOwn, LECTURE_PREFIX } from '../../../course/lesson/ids/id.ts';
 import { DEFAULT_CLASS_PORT } from '../../../playback/links/class-addresses.ts';
 import { writeRoute } from '../../../playback/links/route.ts';
 import { lessonAsLecture } from '../assign/export/sources.ts';
 import { IN_THIS_FILE, lectureAddress } from '../lectures/address.ts';
 import { addedProtocolOf, lectureCopy, lectureFile } from '../lectures/share/export.ts';
 import { findLecture } from '../lectures/storage/find-lecture.ts';
-import { LECTURE_PREFIX } from '../../parts/presentation/sequence.ts';
 import { loadProject } from '../../parts/project/project.ts';
 
 export type SetupPlan =

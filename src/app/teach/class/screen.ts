@@ -13,7 +13,6 @@ import { type Inline, plain, type Prose, takesMany } from '../../../course/lesso
 import { type LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import type { PresentationState } from '../../parts/presentation/presentation.ts';
 import type { FaultVote, HostedRoom } from './room.ts';
-import { ballotsOf } from '../../parts/presentation/saved-session.ts';
 import { presentedId, sequenceOf } from '../../parts/presentation/sequence.ts';
 import { screenProse, screenText } from './screen-text.ts';
 import { currentStopView } from '../../../playback/player/stop-view.ts';
@@ -25,6 +24,7 @@ import { sentChallenge } from './attacks/sent-challenge.ts';
 import { sentFigures } from './sent-figure.ts';
 import { projectedExplanation } from '../../parts/workbench/shown-explanation.ts';
 import { plainSentences } from '../../parts/stop/task/task-words.ts';
+import { ballotsOf } from '../../../stored/progress/restore-presentation.ts';
 
 export const stopName = (lessonPlayer: LessonPlayer): string =>
   `${presentedId(lessonPlayer)}/${lessonPlayer.lesson.steps[lessonPlayer.currentStop().step]!.id}/${lessonPlayer.currentStop().stopNumber}`;

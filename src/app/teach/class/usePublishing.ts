@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { EMPTY_SCREEN, type Poll, type RoomPicture } from '../../../playback/voting/messages.ts';
 import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import { useStableCallback } from '../../../views/shared/drawing/memo.ts';
-import { LECTURE_PREFIX, sequenceOf } from '../../parts/presentation/sequence.ts';
+import { sequenceOf } from '../../parts/presentation/sequence.ts';
 import { useTaskState } from '../../parts/stop/task/useTaskState.ts';
 import { publish } from './host.ts';
 import { keepRoomPlace } from './room-place.ts';
@@ -14,6 +14,7 @@ import { presentationId } from './last-used.ts';
 import type { ClassProps } from './usePoll.ts';
 import { useShownExplanation, projectedExplanation } from '../../parts/workbench/shown-explanation.ts';
 import { isUnderWay } from '../../../playback/player/position.ts';
+import { LECTURE_PREFIX } from '../../../course/lesson/ids/id.ts';
 
 /** The projector draws first, because a server on the same laptop is then busy with hundreds of phones. */
 const SEND_AFTER_MS = 100;

@@ -12,7 +12,6 @@ import { Announcer } from '../../parts/workbench/Announcer.tsx';
 import { Figure } from '../../parts/workbench/Figure.tsx';
 import { usePlayer, useTitle } from '../../parts/workbench/hooks.ts';
 import { useShortcuts } from '../../shell/keyboard.ts';
-import { openingPlayer } from '../../../playback/lab/open-run.ts';
 import { readView, writeView } from '../../experiment/lab/chosen-view.ts';
 import { ReplayProgress } from '../../experiment/lab/ReplayProgress.tsx';
 import { type Route, writeRoute } from '../../../playback/links/route.ts';
@@ -28,6 +27,7 @@ import { keepAddress } from '../../shell/address.ts';
 import { NETWORK_ALONE } from '../../parts/workbench/figure-view.ts';
 import { undoShortcuts, useHasHistory } from '../../parts/workbench/undo.ts';
 import { UndoButtons } from '../../parts/workbench/UndoButtons.tsx';
+import { restoreLabLink } from '../../../stored/links/lab-link.ts';
 
 type LabRoute = Extract<Route, { page: 'lab' }>;
 
@@ -39,7 +39,7 @@ function open(hash: string): void {
 
 /** Opens the run an address asks for. */
 function* openingAt(protocol: Protocol, route: LabRoute) {
-  const opened = yield* openingPlayer(protocol, route);
+  const opened = yield* restoreLabLink(protocol, route);
   const { view, warnings } = readView(protocol, opened.player.moment().world, route);
   const embedded = embeddedLab(opened.player, opened.scenario, open);
   return { ...opened, view, warnings: [...opened.warnings, ...warnings], embedded };

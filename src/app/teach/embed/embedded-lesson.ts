@@ -206,7 +206,7 @@ export function embeddedLesson(
       const record = readRecord(data);
       // `read` rejects a record of this very version only if it is damaged.
       if (!record || (record.version === version && record.place === place)) return undefined;
-      return (await import('../../../stored/grades/restore-grade.ts')).migrateRecord(
+      return (await import('../../../stored/grades/restore-grade.ts')).restoreGrade(
         record,
         lessonPlayer,
         whole,

@@ -38,7 +38,7 @@ async function ownPassage(item: LectureItem, read: ReadLesson): Promise<OwnPassa
     item.kind === 'demo'
       ? -1
       : item.edited === undefined
-        ? (await findStep(item, library)).index
+        ? (await findStep(item.target, library)).index
         : findEditedStep(item, lesson.steps);
   const [stops, step, planned] = [passageStopsOf(lesson), lesson.steps[index]?.id, budgets(lesson)];
   const [first, last] = rangeOf(stops, item, step).range;

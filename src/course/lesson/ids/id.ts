@@ -45,3 +45,9 @@ export const DEMO_PREFIX = 'demo--';
 /** The id of what stands for unshown steps and stops in a students' copy. */
 export const omittedId = (index: number): string => `omitted-${index + 1}`;
 export const isOmittedStop = (id = ''): boolean => /^omitted-\d+$/.test(id);
+
+/** Starts the id of the lesson that stands for a lecture. */
+export const LECTURE_PREFIX = 'lecture:';
+
+/** The id of the lecture's item that a part belongs to. */
+export const wholeItemId = (partId: string): string => partId.split('.', 1)[0]!;

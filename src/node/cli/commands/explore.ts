@@ -18,6 +18,7 @@ import { loadProtocols, type UserProtocol } from '../project/load-protocols.ts';
 import { protocolFilesAround } from '../project/sources.ts';
 import { guidesFor, requireKnown, searchOf } from '../search-request.ts';
 import { isScript } from '../../files/folders.ts';
+import { withLinkedSeed } from '../../../stored/links/lab-link.ts';
 
 const USAGE = `PROTOCOL [options]
 
@@ -57,7 +58,10 @@ If the protocol has lemmas, it also names the first wrong step, even if no harm 
 /** Opens runs strictly: what the lab would ignore in a link is an error here. */
 function openIn(protocol: Protocol): (start: Start) => Run {
   return (start) => {
-    const { run, warnings } = openRun(protocol, { protocol: protocol.id, ...start });
+    const { run, warnings } = openRun(
+      protocol,
+      withLinkedSeed(protocol, { protocol: protocol.id, ...start }),
+    );
     if (warnings.length > 0) throw new Error(warnings.join(' '));
     return run;
   };

@@ -1,9 +1,7 @@
 /** Expresses a lesson or a problem set as a lecture, so that one player serves every assignment. */
 import { course } from 'virtual:course';
-import { lessons } from 'virtual:lessons';
-import { releasesWithLectures } from '../../../../stored/editions/released-steps.ts';
 import { CURRENT_RELEASE } from '../../../../course/lesson/course/version.ts';
-import { editionId, editionIn, plainId } from '../../../../course/lesson/ids/id.ts';
+import { editionIn, plainId } from '../../../../course/lesson/ids/id.ts';
 import { derivedId, emptyLecture, type Lecture, newItem } from '../../../../course/lecture/lecture.ts';
 import { titleIn } from '../../../../course/lesson/files/title.ts';
 import { digest } from '../../../../course/lesson/ids/digest.ts';
@@ -14,23 +12,15 @@ import { ownLesson, ownLessons } from '../../../parts/own-lessons/own-lessons.ts
 import { libraryOf } from '../../lectures/content/lesson-library.ts';
 import { findLecture, readyMadeLectures } from '../../lectures/storage/find-lecture.ts';
 import { savedLectures } from '../../lectures/storage/saved-lectures.ts';
-import { editionNamedIn, editionsOf } from '../../../../stored/editions/editions.ts';
-import { lessonCalled } from '../../../parts/course/load-lesson.ts';
 import { readPlace } from '../../../learn/practice/address.ts';
-import { lessonAssignmentId, lessonItems } from '../../../../stored/grades/bundled.ts';
+import { assignedEdition, lessonAssignmentId, lessonItems } from '../../../../stored/grades/bundled.ts';
 import { mainSteps } from '../../../../course/lesson/lesson.ts';
-
-/** The id of the edition that `id` names, or else of the newest. Assignments began with the lectures. */
-function assignedEdition(id: string): string {
-  const releases = editionsOf(id).flatMap(({ release }) => (release in releasesWithLectures ? release : []));
-  if (releases.includes(editionNamedIn(id)?.release ?? '')) return id;
-  return Object.hasOwn(lessons, plainId(id)) || !releases[0] ? plainId(id) : editionId(id, releases[0]);
-}
+import { lessonCalled } from '../../../../stored/editions/lesson-called.ts';
 
 export async function lessonAsLecture(id: string): Promise<Lecture> {
   const own = await ownLesson(id);
   const contained = own ? { [id]: own.markdown } : {};
-  const lesson = await (own ? libraryOf(contained).load(id) : lessonCalled(assignedEdition(id)));
+  const lesson = await (own ? libraryOf(contained).load(id) : lessonCalled(await assignedEdition(id)));
   if (!lesson) throw new Error(`There is no lesson called “${id.slice(0, 40)}” in this browser.`);
   return {
     ...emptyLecture(lessonAssignmentId(identityOf(lesson))),

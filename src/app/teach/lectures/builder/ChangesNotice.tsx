@@ -1,6 +1,5 @@
 /** Offers to update the items that play an earlier edition, and asks which release a lecture is from if that is unknown. */
 import { type ReactElement, useCallback } from 'react';
-import { UNRECORDED } from '../../../../stored/editions/released-steps.ts';
 import { plural } from '../../../../engine/words.ts';
 import { withAccepted } from '../../../../stored/lectures/changes.ts';
 import type { Lecture } from '../../../../course/lecture/lecture.ts';
@@ -11,6 +10,7 @@ import { changesInLecture } from '../content/lesson-library.ts';
 import { useAsync } from '../../../shell/useAsync.ts';
 import type { LectureDraft } from './draft.ts';
 import { focusSelectedItem } from './ItemList.tsx';
+import { UNRECORDED } from '../../../../stored/editions/releases.ts';
 
 interface ChangesNoticeProps {
   readonly draft: LectureDraft;

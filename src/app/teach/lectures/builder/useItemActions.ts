@@ -9,8 +9,8 @@ import { routeIn } from '../../../../stored/links/lab-moment.ts';
 import { writeRoute } from '../../../../playback/links/route.ts';
 import { useStableCallback } from '../../../../views/shared/drawing/memo.ts';
 import { setMomentRequest } from '../../../experiment/lab/moment-request.ts';
-import { wholeItemId } from '../../../parts/presentation/sequence.ts';
 import type { LectureDraft } from './draft.ts';
+import { wholeItemId } from '../../../../course/lesson/ids/id.ts';
 
 export interface ItemActions {
   readonly selected: LectureItem | undefined;

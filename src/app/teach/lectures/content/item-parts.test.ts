@@ -9,10 +9,10 @@ import { currentStopView } from '../../../../playback/player/stop-view.ts';
 import { createLecturePlayer } from '../play/lecture-player.ts';
 import { resultsOf } from '../play/results.ts';
 import { findDemo } from './demo-library.ts';
-import { wholeItemId } from '../../../parts/presentation/sequence.ts';
 import { totalSeconds } from './load-items.ts';
 import { prepareLecture } from './load-lecture.ts';
 import { hasMoves } from '../../../parts/workbench/task-input.ts';
+import { wholeItemId } from '../../../../course/lesson/ids/id.ts';
 
 const lectureOf = (items: string) => parseLecture(`---\nlecture: 1\n---\n\n${items}`).lecture!;
 const load = (items: string) => prepareLecture('test', lectureOf(items));

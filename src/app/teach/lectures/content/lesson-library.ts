@@ -1,20 +1,17 @@
 /** Loads the lessons of a lecture: those of the course, and those that it contains. */
 import { lessons } from 'virtual:lessons';
-import {
-  releasedOutline,
-  releasesWithLectures,
-  UNRECORDED,
-} from '../../../../stored/editions/released-steps.ts';
+import { currentPlace } from '../../../../stored/editions/released-steps.ts';
 import { demoOutline, type LessonOutline, outlineOf } from '../../../../stored/editions/step-outline.ts';
 import { type StepChange, updatesIn } from '../../../../stored/lectures/changes.ts';
-import type { Lecture, LectureItem } from '../../../../course/lecture/lecture.ts';
-import { withInferredReleases } from '../../../../course/lecture/releases.ts';
+import type { Lecture } from '../../../../course/lecture/lecture.ts';
 import { findStep, type LessonLibrary } from '../../../../course/lecture/targets.ts';
-import { DEMO_PREFIX, editionId, editionIn, isOwn, plainId } from '../../../../course/lesson/ids/id.ts';
+import { DEMO_PREFIX, isOwn, plainId } from '../../../../course/lesson/ids/id.ts';
 import type { Lesson } from '../../../../course/lesson/lesson.ts';
 import { createLessonChecker } from '../../../create/editor/lesson-checker.ts';
-import { entryOf, lessonCalled } from '../../../parts/course/load-lesson.ts';
 import { findDemo } from './demo-library.ts';
+import { entryOf } from '../../../../stored/editions/lesson-called.ts';
+import { restoreLecture } from '../../../../stored/lectures/restore-lecture.ts';
+import { editionOfItem, notDownloaded } from '../../../../stored/lectures/item-edition.ts';
 
 /** How many texts stay checked. Every visit to the editor leaves another. */
 const MAX_CHECKED = 100;
@@ -61,35 +58,6 @@ export const checkedLesson = (id: string, markdown: string): Promise<Lesson> =>
     return { ...lesson, id, identity: isOwn(id) ? `own-${lesson.id}` : plainId(id) };
   });
 
-const notDownloaded = (): Promise<never> =>
-  Promise.reject(new Error('its lesson could not be downloaded; check the network and reload'));
-
-/** The id of the lesson or demonstration that an item is taken from. It names the edition, if that is an earlier one. */
-export async function originOf(
-  item: Pick<LectureItem, 'kind' | 'target' | 'release' | 'edited'>,
-  contained: Lecture['lessons'],
-): Promise<string> {
-  const id = item.kind === 'demo' ? DEMO_PREFIX + item.target : item.target.split('/')[0]!;
-  const { release = UNRECORDED[0] } = item;
-  if (isOwn(id) || Object.hasOwn(contained, id)) return id;
-  // An edited passage may begin at a step that no release had.
-  const isEarlier =
-    item.edited === undefined
-      ? await releasedOutline(item).catch(notDownloaded)
-      : release in releasesWithLectures;
-  return isEarlier ? editionId(id, release) : id;
-}
-
-/** The earlier edition that a step or demonstration plays. Undefined if it plays today's, or a lesson that the lecture contains. */
-export async function editionOfItem(
-  item: Pick<LectureItem, 'kind' | 'target' | 'release'>,
-  contained: Lecture['lessons'],
-): Promise<Lesson | undefined> {
-  const id = await originOf(item, contained);
-  const lesson = editionIn(id) === undefined ? undefined : await lessonCalled(id).catch(notDownloaded);
-  return lesson && editionIn(lesson.id) ? lesson : undefined;
-}
-
 export const libraryOf = (contained: Lecture['lessons']): LessonLibrary<Lesson> => ({
   ids: [...Object.keys(lessons), ...Object.keys(contained)],
   load: (id) =>
@@ -104,7 +72,9 @@ export async function stepWithItemId(
 ): Promise<readonly [lesson: string, step: string] | undefined> {
   for (const name of Object.keys(lessons).filter((one) => id.startsWith(`${one}-`))) {
     const target = `${name}/${id.slice(name.length + 1)}`;
-    const found = await findStep({ target }, libraryOf({})).catch(() => undefined);
+    const found = await findStep(currentPlace({ kind: 'step', target }), libraryOf({})).catch(
+      () => undefined,
+    );
     if (found) return [found.lesson.id, found.lesson.steps[found.index]!.id];
   }
   return undefined;
@@ -117,7 +87,7 @@ export async function changesInLecture(lecture: Lecture): Promise<readonly StepC
     id.startsWith(DEMO_PREFIX)
       ? findDemo(id.slice(DEMO_PREFIX.length)).then(demoOutline)
       : load(id).then(outlineOf);
-  const inferred = await withInferredReleases(lecture, true);
+  const inferred = await restoreLecture(lecture, true);
   const updates = await updatesIn(inferred, { ids, load: outline });
   for (const { isMinor, index } of updates)
     if (!isMinor || (await editionOfItem(inferred.items[index]!, lecture.lessons))) return updates;

@@ -9,7 +9,9 @@ import type { Demo } from '../../../../course/lesson/course/demo.ts';
 import { editionIn } from '../../../../course/lesson/ids/id.ts';
 import { type Lesson, stepCalled } from '../../../../course/lesson/lesson.ts';
 import { findDemo } from './demo-library.ts';
-import { checkedLesson, editionOfItem, libraryOf, originOf } from './lesson-library.ts';
+import { checkedLesson, libraryOf } from './lesson-library.ts';
+import { currentPlace } from '../../../../stored/editions/released-steps.ts';
+import { editionOfItem, originOf } from '../../../../stored/lectures/item-edition.ts';
 
 export interface LoadedPassage extends FoundRange {
   /** The whole source, without the item's reworded sentences. */
@@ -40,7 +42,7 @@ async function sourceOf(item: LectureItem, lessons: Lecture['lessons']): Promise
   const edition = await editionOfItem(item, lessons);
   return edition
     ? { lesson: edition, index: stepCalled(edition, item.target.split('/')[1]!) }
-    : findStep(item, libraryOf(lessons));
+    : findStep(currentPlace(item), libraryOf(lessons));
 }
 
 /** Rejects with a message for the author. */

@@ -1,6 +1,6 @@
 /** Numbers the items of a lecture as the builder does: a passage is one item, however many parts it plays in. */
-import { wholeItemId } from '../../../parts/presentation/sequence.ts';
 import type { LoadedItem } from './load-items.ts';
+import { wholeItemId } from '../../../../course/lesson/ids/id.ts';
 
 export interface NumberedItem {
   /** From 1. */

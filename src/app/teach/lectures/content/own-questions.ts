@@ -3,8 +3,8 @@ import { type Lecture, type LectureItem, SECONDS_PER_QUESTION } from '../../../.
 import { withTopics } from '../../../../course/lesson/default-pictures.ts';
 import type { Prediction } from '../../../../course/lesson/lesson.ts';
 import type { LessonStop } from '../../../../course/lesson/stops.ts';
-import { LECTURE_PREFIX } from '../../../parts/presentation/sequence.ts';
 import type { LoadedTarget } from './load-target.ts';
+import { LECTURE_PREFIX } from '../../../../course/lesson/ids/id.ts';
 
 interface OwnQuestions {
   readonly questions: readonly Prediction[];

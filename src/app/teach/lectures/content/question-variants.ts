@@ -2,8 +2,8 @@
 import type { LectureItem } from '../../../../course/lecture/lecture.ts';
 import type { Prediction, Step } from '../../../../course/lesson/lesson.ts';
 import { type Question, questionsOf } from '../../../../course/lesson/questions.ts';
-import { wholeItemId } from '../../../parts/presentation/sequence.ts';
 import type { LoadedTarget } from './load-target.ts';
+import { wholeItemId } from '../../../../course/lesson/ids/id.ts';
 
 interface AskingItem {
   readonly item: LectureItem;

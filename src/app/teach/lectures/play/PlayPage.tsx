@@ -1,16 +1,11 @@
 /** Plays a lecture: for a reader, on the projector, or in the presenter view. */
 import { type ReactElement, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { isOwn } from '../../../../course/lesson/ids/id.ts';
+import { isOwn, LECTURE_PREFIX, wholeItemId } from '../../../../course/lesson/ids/id.ts';
 import { Button } from '../../../../views/ui/Button.tsx';
 import { PresentationLayer } from '../../../parts/presentation/PresentationLayer.tsx';
 import { PresenterView } from '../../../parts/presentation/PresenterView.tsx';
-import {
-  LECTURE_PREFIX,
-  presenterAddress,
-  SequenceContext,
-  wholeItemId,
-} from '../../../parts/presentation/sequence.ts';
+import { presenterAddress, SequenceContext } from '../../../parts/presentation/sequence.ts';
 import { type Shortcut, useShortcuts } from '../../../shell/keyboard.ts';
 import { isPresenting, present, presentingStore } from '../../../shell/presenting.ts';
 import { EditedStopContext, type StopEditor } from '../../../parts/controls/EditItem.tsx';

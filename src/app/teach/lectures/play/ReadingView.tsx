@@ -6,7 +6,6 @@ import { Button } from '../../../../views/ui/Button.tsx';
 import { keepAnswers } from '../../../parts/course/answers.ts';
 import { keepChallenges } from '../../../parts/course/own-wins.ts';
 import { LessonColumn } from '../../../parts/stop/LessonColumn.tsx';
-import { stopCaption } from '../../../../stored/links/open-lesson.ts';
 import { attemptAt, saveAttempt } from '../../../learn/practice/attempts.ts';
 import { ProblemForm } from '../../../learn/practice/ProblemForm.tsx';
 import { Header } from '../../../shell/Header.tsx';
@@ -30,6 +29,7 @@ import { useStopView } from '../../../parts/stop/useStopView.ts';
 import { StopAnnouncer } from '../../../parts/stop/StopAnnouncer.tsx';
 import { spokenSlide } from '../../../parts/presentation/sequence.ts';
 import { PropertyStatus } from '../../../parts/workbench/PropertyStatus.tsx';
+import { stopCaption } from '../../../../playback/player/stop-view.ts';
 
 interface ReadingViewProps {
   readonly player: LecturePlayer;

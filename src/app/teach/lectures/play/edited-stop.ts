@@ -1,10 +1,9 @@
 /** What Edit changes at a stop of a lecture. */
 import type { LectureItem } from '../../../../course/lecture/lecture.ts';
 import type { PassageStop } from '../../../../course/lesson/passage-stops.ts';
-import { DEMO_PREFIX, isOwn } from '../../../../course/lesson/ids/id.ts';
+import { DEMO_PREFIX, isOwn, wholeItemId } from '../../../../course/lesson/ids/id.ts';
 import { editorLink, type StopEditor } from '../../../parts/controls/EditItem.tsx';
 import { lectureAddress } from '../address.ts';
-import { wholeItemId } from '../../../parts/presentation/sequence.ts';
 import { keptStops, type LoadedPassage } from '../content/load-passage.ts';
 import type { LecturePlayer } from './lecture-player.ts';
 

@@ -13,12 +13,7 @@ import {
   type SavedLessonState,
   saveLessonState,
 } from '../../../../playback/player/lesson-state.ts';
-import {
-  LECTURE_PREFIX,
-  type SequencedPlayer,
-  type PlayerSequence,
-  wholeItemId,
-} from '../../../parts/presentation/sequence.ts';
+import type { SequencedPlayer, PlayerSequence } from '../../../parts/presentation/sequence.ts';
 import { demoWithPartId } from '../content/demo-library.ts';
 import { itemPlayer } from '../content/item-player.ts';
 import { stepWithItemId } from '../content/lesson-library.ts';
@@ -29,6 +24,7 @@ import { slideContentOf } from '../content/slide-content.ts';
 import { isOffScript } from '../../../../playback/player/position.ts';
 import { setAudience } from '../../../parts/stop/audience.ts';
 import { hasMoves } from '../../../parts/workbench/task-input.ts';
+import { LECTURE_PREFIX, wholeItemId } from '../../../../course/lesson/ids/id.ts';
 
 /** A lesson that is visited to answer a question. Its items are numbered after the lecture's. */
 interface Detour {

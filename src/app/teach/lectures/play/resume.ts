@@ -7,13 +7,13 @@ import {
   saveLessonState,
 } from '../../../../playback/player/lesson-state.ts';
 import { contentHash, fingerprint } from '../../../../engine/fingerprint.ts';
-import { ballotsOf } from '../../../parts/presentation/saved-session.ts';
 import { keepAddress } from '../../../shell/address.ts';
 import { keepState, recallState } from '../../../shell/session-storage.ts';
 import { isTable, readTable, type StoredTable, updateTable } from '../../../shell/stored-table.ts';
 import { usePlayer } from '../../../parts/workbench/hooks.ts';
 import { loadLecture } from '../content/load-lecture.ts';
 import { createLecturePlayer, type LecturePlayer } from './lecture-player.ts';
+import { ballotsOf } from '../../../../stored/progress/restore-presentation.ts';
 
 /** Holds what the address does not: the what-if run and the options picked. */
 const STATE_KEY = 'parley.lecture';

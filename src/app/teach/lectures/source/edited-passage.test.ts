@@ -7,7 +7,7 @@ import {
   withEmptyBrowser,
 } from '../../../../../tools/testing/own-lectures.ts';
 import { SAMPLE_LESSON } from '../../../../../tools/testing/sample-lesson.ts';
-import { releasedOutlines, releasesWithLectures } from '../../../../stored/editions/released-steps.ts';
+import { releasedOutlines } from '../../../../stored/editions/released-steps.ts';
 import { withItemChanged } from '../../../../course/lecture/edits.ts';
 import { plain, plainProse } from '../../../../course/lesson/lesson.ts';
 import { fingerprint } from '../../../../engine/fingerprint.ts';
@@ -20,6 +20,7 @@ import { createLecturePlayer } from '../play/lecture-player.ts';
 import { resultsOf } from '../play/results.ts';
 import { findLecture } from '../storage/find-lecture.ts';
 import { openEditedPassage } from './edited-passage.ts';
+import { WITH_LECTURES } from '../../../../stored/editions/releases.ts';
 
 withEmptyBrowser();
 
@@ -178,18 +179,14 @@ describe('an edit starts from what the item plays', () => {
   it('in a demonstration of 0.10.0, whose answer has no passage', () =>
     expectSameAfterEdit('demo=same-order', '0.10.0'));
 
-  it.each(Object.keys(releasesWithLectures))(
-    'in all of %s',
-    { tags: 'slow', timeout: 900_000 },
-    async (release) => {
-      for (const { id } of await releasedOutlines('demo', release))
-        await expectSameAfterEdit(`demo=${id}`, release);
-      const lessons = new Map(
-        (await releasedOutlines('step', release)).map(({ id }) => [id.split('/')[0], id]),
-      );
-      for (const id of lessons.values()) await expectSameAfterEdit(`step=${id}`, release);
-    },
-  );
+  it.each(WITH_LECTURES)('in all of %s', { tags: 'slow', timeout: 900_000 }, async (release) => {
+    for (const { id } of await releasedOutlines('demo', release))
+      await expectSameAfterEdit(`demo=${id}`, release);
+    const lessons = new Map(
+      (await releasedOutlines('step', release)).map(({ id }) => [id.split('/')[0], id]),
+    );
+    for (const id of lessons.values()) await expectSameAfterEdit(`step=${id}`, release);
+  });
 });
 
 describe('a question', () => {

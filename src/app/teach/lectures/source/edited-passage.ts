@@ -14,8 +14,9 @@ import { originalText } from '../../../create/editor/lesson-to-edit.ts';
 import { withHeadlinesReplaced } from '../../../create/editor/stop-lines.ts';
 import { newId } from '../../../parts/own-lessons/own-lessons.ts';
 import type { LectureDraft } from '../builder/draft.ts';
-import { checkedText, originOf } from '../content/lesson-library.ts';
+import { checkedText } from '../content/lesson-library.ts';
 import { sourceId } from './open-source.ts';
+import { originOf } from '../../../../stored/lectures/item-edition.ts';
 
 /** A file may name a step by an id that has been redirected since, which the text of its lesson does not have. */
 async function withPlayedTarget(item: LectureItem, { lessons }: Lecture): Promise<LectureItem> {

@@ -2,15 +2,15 @@
 import { toDataUrl } from '../../../../course/encoding/base64.ts';
 import type { Lecture } from '../../../../course/lecture/lecture.ts';
 import { parseLecture } from '../../../../course/lecture/parse.ts';
-import { withInferredReleases } from '../../../../course/lecture/releases.ts';
 import { imageDefinition, unattachedImages } from '../../../../course/lesson/files/image-data.ts';
-import { DEMO_PREFIX, editionIn, isOwn, plainId } from '../../../../course/lesson/ids/id.ts';
+import { DEMO_PREFIX, isOwn, plainId } from '../../../../course/lesson/ids/id.ts';
 import { enclosedLesson } from '../../../../playback/links/embedded-source.ts';
-import { lessonCalled } from '../../../parts/course/load-lesson.ts';
 import { loadProject } from '../../../parts/project/project.ts';
 import { IN_THIS_FILE } from '../address.ts';
 import { demoLecture, findDemo } from '../content/demo-library.ts';
 import { savedLecture } from './saved-lectures.ts';
+import { earlierEdition } from '../../../../stored/editions/lesson-called.ts';
+import { restoreLecture } from '../../../../stored/lectures/restore-lecture.ts';
 
 export interface KeyedLecture {
   readonly key: string;
@@ -57,15 +57,12 @@ export async function readyMadeLectures(): Promise<readonly KeyedLecture[]> {
 
 /** Rejects with a message for the user if there is none. */
 export async function findLecture(key: string): Promise<Lecture> {
-  if (key.startsWith(DEMO_PREFIX)) {
-    const lesson = editionIn(key) === undefined ? undefined : await lessonCalled(key);
-    const edition = lesson && editionIn(lesson.id) ? lesson : undefined;
-    return demoLecture(await findDemo(plainId(key).slice(DEMO_PREFIX.length), edition));
-  }
+  if (key.startsWith(DEMO_PREFIX))
+    return demoLecture(await findDemo(plainId(key).slice(DEMO_PREFIX.length), await earlierEdition(key)));
   const lecture = isOwn(key)
     ? await savedLecture(key)
     : parseLecture((await (await sources()).get(key)?.()) ?? '').lecture;
-  if (lecture) return withInferredReleases(lecture, isOwn(key));
+  if (lecture) return restoreLecture(lecture, isOwn(key));
   throw new Error(
     isOwn(key)
       ? 'This address works only in the browser where the lecture was saved. Ask its author for the link or file from Export.'

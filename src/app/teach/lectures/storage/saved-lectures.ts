@@ -9,11 +9,11 @@ import {
   MAX_ITEMS,
 } from '../../../../course/lecture/lecture.ts';
 import { type MergeConflict, mergeLectures } from '../../../../course/lecture/merge.ts';
-import { withInferredReleases } from '../../../../course/lecture/releases.ts';
 import { isOwn } from '../../../../course/lesson/ids/id.ts';
-import { newId, type OwnLesson, ownLessons } from '../../../parts/own-lessons/own-lessons.ts';
+import { newId, ownLessons } from '../../../parts/own-lessons/own-lessons.ts';
 import { openDatabase } from '../../../shell/database.ts';
 import { requestPersistence } from '../../../shell/persistence.ts';
+import { restoreLecture, withPlayedLessons } from '../../../../stored/lectures/restore-lecture.ts';
 
 export interface SavedLecture {
   /** Begins with `own-`. */
@@ -21,7 +21,7 @@ export interface SavedLecture {
   readonly lecture: Lecture;
   /** In ms since 1970. */
   readonly changed: number;
-  /** Absent up to 1.3.0, where a lecture played the browser's own lessons instead of its copies of them. */
+  /** A record without it needs `withPlayedLessons`. */
   readonly playsItsCopies?: boolean | undefined;
 }
 
@@ -70,18 +70,6 @@ const unsaved = new Map<string, { readonly record: SavedLecture; readonly base: 
 export const isUnsavedLecture = (key: string): boolean => unsaved.has(key);
 
 const database = openDatabase('parley-lectures', 'lectures');
-
-/** Gives a record of an earlier release the text that it played, given the own lessons that were beside it. */
-export function withPlayedLessons(saved: SavedLecture, own: readonly OwnLesson[]): SavedLecture {
-  if (saved.playsItsCopies) return saved;
-  const { lecture } = saved;
-  const played = own.filter(({ id }) => lessonsUsedBy(lecture).includes(id));
-  const lessons = {
-    ...lecture.lessons,
-    ...Object.fromEntries(played.map(({ id, markdown }) => [id, markdown])),
-  };
-  return { ...saved, lecture: { ...lecture, lessons }, playsItsCopies: true };
-}
 
 /** The result is stored, so that no later change to an own lesson reaches the lecture. */
 async function migrated(saved: SavedLecture): Promise<SavedLecture> {
@@ -155,7 +143,7 @@ const canonicalTexts = new WeakMap<Lecture, string>();
 /** Equal for equal lectures. The builder saves the releases that it has inferred. */
 async function canonical(lecture: Lecture): Promise<string> {
   if (!canonicalTexts.has(lecture))
-    canonicalTexts.set(lecture, JSON.stringify(v.parse(lectureSchema, await withInferredReleases(lecture))));
+    canonicalTexts.set(lecture, JSON.stringify(v.parse(lectureSchema, await restoreLecture(lecture))));
   return canonicalTexts.get(lecture)!;
 }
 
@@ -169,6 +157,6 @@ export async function addLecture(
   for (const other of all.filter((one) => one.lecture.id === lecture.id))
     if ((await canonical(other.lecture)) === (await canonical(lecture))) return other.key;
   const key = storedKey === undefined || all.some((other) => other.key === storedKey) ? newId() : storedKey;
-  await saveLecture(key, storedKey === undefined ? await withInferredReleases(lecture) : lecture);
+  await saveLecture(key, storedKey === undefined ? await restoreLecture(lecture) : lecture);
   return key;
 }
