@@ -1,5 +1,5 @@
 /** The actions that change the global state. A run is a setup and a list of actions chosen by a driver. */
-import type { NodeId } from './world.ts';
+import type { Message, NodeId } from './world.ts';
 
 /** Messages are named by `Message.id`; times and delays are virtual ms. */
 export type Action =
@@ -121,6 +121,12 @@ export const hasRole = <Role extends ActionTraits['role']>(
 
 /** A one-way link. */
 export type Link = readonly [from: NodeId, to: NodeId];
+
+/** What becomes of a message in flight if nobody interferes. */
+export const arrivalOrLoss = ({ id, lost }: Pick<Message, 'id' | 'lost'>): Action => ({
+  kind: lost === '' ? 'deliver' : 'lose',
+  message: id,
+});
 
 /** An action as it is taken by hand. Messages then wait instead of traveling, so none has got past a cut. */
 export const byHand = (action: Action): Action =>

@@ -22,3 +22,7 @@ export const withVerb = (ids: readonly string[], one: string, many: string): str
 export const pluralOf = (noun: string): string => (noun.endsWith('s') ? `${noun}es` : `${noun}s`);
 
 export const withArticle = (words: string): string => `${/^[aeiou]/i.test(words) ? 'an' : 'a'} ${words}`;
+
+export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
+export const formatPercent = (part: number): string => `${Math.round(part * 1000) / 10} %`;

@@ -5,8 +5,6 @@ import { displayName } from '../../engine/view-model.ts';
 import { labelsFor } from '../../engine/weakenings.ts';
 import type { World } from '../../engine/world.ts';
 
-export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
-
 export const asSentence = (text: string): string =>
   text.endsWith('.') || text.endsWith('?') ? text : `${text}.`;
 

@@ -11,6 +11,7 @@ import type {
   ViewModel,
   ValueDisplay,
 } from '../../engine/view-model.ts';
+import { capitalized } from '../../engine/words.ts';
 import type { Message, Node, NodeId, World } from '../../engine/world.ts';
 import { field } from '../kit/field.ts';
 import { withHeard } from './manual.ts';
@@ -190,7 +191,7 @@ function summary(world: World): string {
     processesOf(world).flatMap(({ state }) => state.decisions),
   );
   const progress = progressInWords(world);
-  const sentence = `${progress[0]!.toUpperCase()}${progress.slice(1)}.`;
+  const sentence = `${capitalized(progress)}.`;
   if (decided.length === 0) return sentence;
   const many =
     decided.length === 1

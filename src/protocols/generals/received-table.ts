@@ -3,7 +3,7 @@
  * others.
  */
 import type { Received, ReceivedCell, ReceivedRow, ValueDisplay } from '../../engine/view-model.ts';
-import { listInWords } from '../../engine/words.ts';
+import { capitalized, listInWords } from '../../engine/words.ts';
 import { type Node, type NodeId, nodeOf, type World } from '../../engine/world.ts';
 import { type Discarded, discardedBy } from './discarded.ts';
 import { faultyIn, notCovered } from './faulty.ts';
@@ -11,7 +11,7 @@ import { commanderOf, depthIn, idsIn, lieutenantsOf, namesOn, type Path } from '
 import { RETREAT, countsOf, orDefault, valueDisplay } from './orders.ts';
 import type { CommanderState, LieutenantState, Order } from './state.ts';
 import type { Tree } from './tree.ts';
-import { capitalized, allDecideInWords, votesInWords, numberInWords } from './words.ts';
+import { allDecideInWords, votesInWords, numberInWords } from './words.ts';
 
 const NO_MESSAGE = 'no message';
 

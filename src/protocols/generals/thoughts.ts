@@ -1,11 +1,11 @@
 /** The text of the generals' thought bubbles. */
-import { listInWords } from '../../engine/words.ts';
+import { capitalized, listInWords } from '../../engine/words.ts';
 import type { Node, NodeId, World } from '../../engine/world.ts';
 import { countsOf, NOTHING, TRUTH } from './orders.ts';
 import { commanderOf, extendPath, idsIn, lieutenantsOf } from './paths.ts';
 import type { CommanderState, LieutenantState } from './state.ts';
 import { answerOf, FLIPPED, parseStrategy } from './strategies.ts';
-import { capitalized, numberInWords } from './words.ts';
+import { numberInWords } from './words.ts';
 
 /**
  * The lies of a traitor's first messages, such as `I’ll tell L3 RETREAT.`, or undefined if it plans none.

@@ -8,8 +8,6 @@ const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'e
 /** `two`, `seven`; beyond ten the digits. */
 export const numberInWords = (count: number): string => NUMBERS[count] ?? String(count);
 
-export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
-
 /** Describes a value and its path: `L3 says that L2 says that the commander says EAT`. */
 export function pathInWords(path: Path, word: string): string {
   const [, ...names] = namesOn(path);

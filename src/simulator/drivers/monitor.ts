@@ -1,12 +1,20 @@
 /** Checks a protocol's lemmas at every step of a run. */
 import type { Action } from '../../engine/action.ts';
 import type { RunEvent } from '../../engine/event.ts';
-import type { Lemma, LemmaSet, Monitor, NodeStep, TurnPart, WrongStep } from '../../engine/lemma.ts';
+import type {
+  Lemma,
+  LemmaSet,
+  Monitor,
+  NodeStep,
+  RecordedMessage,
+  TurnPart,
+  WrongStep,
+} from '../../engine/lemma.ts';
 import { crashed } from '../../engine/lifecycle.ts';
 import type { Protocol } from '../../engine/protocol.ts';
+import { Trail } from '../../engine/trail.ts';
 import { withNode } from '../../engine/transition.ts';
 import { indexOf, type NodeId, type World } from '../../engine/world.ts';
-import { type MessageTrails, recordedIn, withMessages } from './message-trails.ts';
 import { act, type Run } from './run.ts';
 
 const CAUSES: Partial<Record<Action['kind'], NodeStep['cause']>> = {
@@ -16,6 +24,27 @@ const CAUSES: Partial<Record<Action['kind'], NodeStep['cause']>> = {
   crash: 'crash',
   restart: 'restart',
 };
+
+/** Everything that each node has sent, or received: by the index of the node, and then by type. */
+type MessageTrails = readonly ReadonlyMap<string, Trail<RecordedMessage>>[];
+
+const recordedIn = (record: MessageTrails, node: number, type: string): Trail<RecordedMessage> =>
+  record[node]!.get(type) ?? Trail.EMPTY;
+
+function withMessages(
+  record: MessageTrails,
+  node: number,
+  at: number,
+  messages: readonly Omit<RecordedMessage, 'at'>[],
+): MessageTrails {
+  if (messages.length === 0) return record;
+  const byType = new Map(record[node]);
+  for (const { from, to, body, sentAt } of messages) {
+    const earlier: Trail<RecordedMessage> = byType.get(body.type) ?? Trail.EMPTY;
+    byType.set(body.type, earlier.with({ at, from, to, body, sentAt }));
+  }
+  return record.with(node, byType);
+}
 
 interface Progress {
   readonly history: unknown;

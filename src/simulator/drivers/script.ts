@@ -1,4 +1,5 @@
 /** The driver through which script verbs act on a run. */
+import { arrivalOrLoss } from '../../engine/action.ts';
 import { due } from '../../engine/enabled.ts';
 import { isWaiting } from '../../engine/node-faults.ts';
 import type { ScriptDriver } from '../../engine/protocol.ts';
@@ -23,8 +24,7 @@ export function createScriptDriver(run: Run): ScriptDriver {
         if (only) {
           const message = world().inFlight.find((one) => only(one) && !isWaiting(world(), one));
           if (!message) return false;
-          const kind = message.lost === '' ? 'deliver' : 'lose';
-          act(run, { kind, message: message.id }, 'clock', Math.max(world().now, message.endsAt));
+          act(run, arrivalOrLoss(message), 'clock', Math.max(world().now, message.endsAt));
         } else {
           const next = due(world());
           if (!next) return false;

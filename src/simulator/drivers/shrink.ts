@@ -1,5 +1,5 @@
 /** Shortens a counterexample by delta debugging, so that a person can read it. */
-import type { Action } from '../../engine/action.ts';
+import { type Action, arrivalOrLoss } from '../../engine/action.ts';
 import { mayHappen } from '../../engine/enabled.ts';
 import { sameContent } from '../../engine/fingerprint.ts';
 import type { Protocol } from '../../engine/protocol.ts';
@@ -46,7 +46,7 @@ function repeat(protocol: Protocol, from: Moment, { action, message }: PlannedSt
     if (!flight) return undefined;
     action =
       action.kind === 'deliver' || action.kind === 'lose'
-        ? { kind: flight.lost === '' ? 'deliver' : 'lose', message: flight.id }
+        ? arrivalOrLoss(flight)
         : { ...action, message: flight.id };
   }
   if (!mayHappen(protocol, from.world, action)) return undefined;

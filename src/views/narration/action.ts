@@ -5,7 +5,7 @@ import { linksInWords } from '../../engine/links-in-words.ts';
 import { clockRateOf, isPaused, isWaiting } from '../../engine/node-faults.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import { displayName, type RunEvent } from '../../engine/view-model.ts';
-import { listInWords, plural } from '../../engine/words.ts';
+import { formatPercent, listInWords, plural } from '../../engine/words.ts';
 import {
   findInFlight,
   isCut,
@@ -41,8 +41,6 @@ interface Context extends TakenAction, Readonly<Record<'from' | 'to' | 'type' | 
 
 /** Words of a command that a title has room for. */
 const MAX_WORDS = 4;
-
-export const formatPercent = (part: number): string => `${Math.round(part * 1000) / 10} %`;
 
 const lowered = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1);
 

@@ -5,7 +5,7 @@ import { linksInWords } from '../../../engine/links-in-words.ts';
 import { clockRateOf, isActive, isWaiting } from '../../../engine/node-faults.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
 import { displayName } from '../../../engine/view-model.ts';
-import { listInWords } from '../../../engine/words.ts';
+import { formatPercent, listInWords } from '../../../engine/words.ts';
 import {
   isCut,
   type Message,
@@ -14,7 +14,6 @@ import {
   slownessOf,
   type World,
 } from '../../../engine/world.ts';
-import { formatPercent } from '../../../views/narration/action.ts';
 import { hasTimingFaults, isSlowLink, rateInWords, slowDown } from './fault-choices.ts';
 
 export interface MenuItem {

@@ -1,5 +1,6 @@
 /** The values between which the sliders for delay and loss choose. */
 import type { Action } from '../../../engine/action.ts';
+import { formatPercent } from '../../../engine/words.ts';
 import type { NetworkSettings } from '../../../engine/world.ts';
 import { type FailureTimeout, rangeInWords } from '../../../playback/explanation/failure-timeout.ts';
 
@@ -68,7 +69,7 @@ export function networkScales(
       'Loss',
       [...known.map(({ loss }) => loss), ...LOSSES].map((loss) => ({ loss })),
       ({ loss = 0 }) => loss,
-      ({ loss = 0 }) => `${Math.round(loss * 1000) / 10} %`,
+      ({ loss = 0 }) => formatPercent(loss),
     ),
   ];
 }

@@ -1,5 +1,6 @@
 /** Lists what can be done with a node, and which of it matters most. */
 import { isActive, isPaused } from '../../../engine/node-faults.ts';
+import { capitalized } from '../../../engine/words.ts';
 import type { Run } from '../../../simulator/drivers/run.ts';
 import { type Action, linksBetween } from '../../../engine/action.ts';
 import { teachingOf } from '../../../engine/teaching.ts';
@@ -26,7 +27,7 @@ function labelOf(command: string): string {
   const [, key, token] = /^(\w+)\?( token \d+)?$/.exec(command) ?? [];
   if (key) return `Read ${key}${token ? ` with${token}` : ''}`;
   const isInstruction = /^[a-z]+ |^(begin|halt|retry|send)$/.test(command);
-  return isInstruction ? `${command.charAt(0).toUpperCase()}${command.slice(1)}` : `Request ${command}`;
+  return isInstruction ? capitalized(command) : `Request ${command}`;
 }
 
 /** A write that a protocol offers as an example. A new one takes its place. */

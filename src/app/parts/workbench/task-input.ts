@@ -1,6 +1,6 @@
 /** What the figure and its menus offer while a player is in a task, or run by hand. */
 import { allows, type Move } from '../../../course/lesson/task/moves.ts';
-import type { Action } from '../../../engine/action.ts';
+import { type Action, arrivalOrLoss } from '../../../engine/action.ts';
 import { isWaiting } from '../../../engine/node-faults.ts';
 import type { Message } from '../../../engine/world.ts';
 import type { Player } from '../../../playback/player/player.ts';
@@ -31,7 +31,7 @@ export function pressedMove(player: Player, message: Message): Action | undefine
     : player.store.getState().mode === 'manual' &&
       !(message.from in world.byzantine) &&
       !isWaiting(world, message);
-  return isAtOnce ? { kind: message.lost === '' ? 'deliver' : 'lose', message: message.id } : undefined;
+  return isAtOnce ? arrivalOrLoss(message) : undefined;
 }
 
 export const playMove = (player: Player, move: Move): boolean =>

@@ -1,5 +1,5 @@
 /** The moves of a task: which are allowed, what follows each by itself, and how to find them in a run. */
-import type { Action } from '../../../engine/action.ts';
+import { type Action, arrivalOrLoss } from '../../../engine/action.ts';
 import { due } from '../../../engine/enabled.ts';
 import { sameContent } from '../../../engine/fingerprint.ts';
 import { ifPossible, readingInput } from '../../../engine/impossible.ts';
@@ -100,7 +100,7 @@ function deliverRoutine(board: TaskBoard, run: Run): void {
     const { world, index } = latest(run);
     const next = world.inFlight.find((one) => isRoutine(board, one) && !isWaiting(world, one));
     if (!next || board.isDone(run.branch, index)) return;
-    const action: Action = { kind: next.lost === '' ? 'deliver' : 'lose', message: next.id };
+    const action = arrivalOrLoss(next);
     // What the clock does by itself takes no room in a link.
     if (!sameContent(due(world)!.action, action) || !tick(run))
       act(run, action, 'user', Math.max(world.now, next.endsAt));

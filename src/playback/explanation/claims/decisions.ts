@@ -1,7 +1,7 @@
 /** Claims about a protocol that decides once, and had decided before the action. */
 import { latest } from '../../../simulator/drivers/run.ts';
 import { teachingOf } from '../../../engine/teaching.ts';
-import { listInWords } from '../../../engine/words.ts';
+import { capitalized, listInWords } from '../../../engine/words.ts';
 import { runStart } from '../../../simulator/timeline/messages.ts';
 import { decidesOnce } from '../../lab/workload.ts';
 import { actionsInWords } from '../actions.ts';
@@ -10,7 +10,7 @@ import { keyEventsBetween } from '../analysis/events.ts';
 import { isGuaranteed } from '../analysis/guarantees.ts';
 import type { Result } from '../analysis/results.ts';
 import { decisionText } from '../display-text.ts';
-import { capitalized, valueInWords } from '../phrases.ts';
+import { valueInWords } from '../phrases.ts';
 import { claimKind, type RunContext } from './claim.ts';
 import { resultInWords } from './result-text.ts';
 import type { Tolerated } from './tolerance.ts';

@@ -10,13 +10,13 @@ import {
 } from '../../../engine/facts.ts';
 import { collectorsOf, isMetBy, needsOf, type QuorumNeed } from '../../../engine/quorum.ts';
 import { teachingOf } from '../../../engine/teaching.ts';
-import { listInWords, pluralOf, withVerb } from '../../../engine/words.ts';
+import { capitalized, listInWords, pluralOf, withVerb } from '../../../engine/words.ts';
 import { type Node, type NodeId, nodeOf, nodesOf } from '../../../engine/world.ts';
 import { runStart } from '../../../simulator/timeline/messages.ts';
 import { keyEventAt } from '../analysis/events.ts';
 import { isGuaranteed, pastOf } from '../analysis/guarantees.ts';
 import { committedText, committedWord, entryText } from '../display-text.ts';
-import { capitalized, valueInWords } from '../phrases.ts';
+import { valueInWords } from '../phrases.ts';
 import { claimKind, type RunContext } from './claim.ts';
 
 export interface Cell {

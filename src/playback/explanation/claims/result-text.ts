@@ -2,12 +2,12 @@
 import type { Run } from '../../../simulator/drivers/run.ts';
 import { entryAt, isSameValue } from '../../../engine/facts.ts';
 import { teachingOf } from '../../../engine/teaching.ts';
-import { listInWords, plural, withVerb } from '../../../engine/words.ts';
+import { capitalized, listInWords, plural, withVerb } from '../../../engine/words.ts';
 import { nodeOf } from '../../../engine/world.ts';
 import { keyEventAt } from '../analysis/events.ts';
 import type { Result } from '../analysis/results.ts';
 import { committedText, committedWord, decisionText, entryText } from '../display-text.ts';
-import { capitalized, valueInWords } from '../phrases.ts';
+import { valueInWords } from '../phrases.ts';
 import { isAbort } from '../analysis/forecast.ts';
 
 type Mood = 'does' | 'does not' | 'will' | 'would' | 'had';

@@ -12,7 +12,7 @@ import type { Moment } from '../../../simulator/timeline/timeline.ts';
 import { isActive, isWaiting } from '../../../engine/node-faults.ts';
 import { teachingOf } from '../../../engine/teaching.ts';
 import { displayName } from '../../../engine/view-model.ts';
-import { listInWords, pluralOf, withVerb } from '../../../engine/words.ts';
+import { capitalized, listInWords, pluralOf, withVerb } from '../../../engine/words.ts';
 import { isCut, indexOf, type Node, type NodeId, nodeOf } from '../../../engine/world.ts';
 
 import { decidesOnce } from '../../lab/workload.ts';
@@ -23,7 +23,7 @@ import { type Forecast, waitingIn } from '../analysis/forecast.ts';
 import { isGuaranteed, pastOf, targetsOf } from '../analysis/guarantees.ts';
 import type { Repair } from '../analysis/repair.ts';
 import { isDrawn, isUnused } from '../display-text.ts';
-import { capitalized, repliesInWords } from '../phrases.ts';
+import { repliesInWords } from '../phrases.ts';
 import { claimKind, type RunContext } from './claim.ts';
 
 export interface Stalled {

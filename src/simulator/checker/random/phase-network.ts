@@ -1,4 +1,5 @@
 /** The network during one phase of a random run: which messages arrive, and what happens to them on the way. */
+import { arrivalOrLoss } from '../../../engine/action.ts';
 import { keepsLogs } from '../../../engine/facts.ts';
 import { fingerprintOf, fold } from '../../../engine/fingerprint.ts';
 import { scramble } from '../../../engine/random.ts';
@@ -130,7 +131,7 @@ export class PhaseNetwork {
       trial.take({ kind: 'duplicate', message: id });
     }
     const before = { moment: trial.moment, trace: trial.trace };
-    trial.take({ kind: lost === '' ? 'deliver' : 'lose', message: id });
+    trial.take(arrivalOrLoss({ id, lost }));
     if (lost !== '' || trial.isOver) return;
     const receiver = nodeOf(trial.world, to);
     if (receiver.state === nodeOf(before.moment.world, to).state) return;

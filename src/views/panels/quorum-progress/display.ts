@@ -1,5 +1,6 @@
 /** Computes each node's collected replies and its conclusion. */
 import type { QuorumProgress, ViewModel, Tally, Tone } from '../../../engine/view-model.ts';
+import { capitalized } from '../../../engine/words.ts';
 import type { NodeId, World } from '../../../engine/world.ts';
 import { type Hue, hueOfEpoch, hueOfTone } from '../../shared/drawing/epoch.ts';
 
@@ -62,7 +63,7 @@ function tallyShape(tally: Tally, old: Tally | undefined, moved: boolean): Tally
 function titleWithout(name: NodeId, title: string): string {
   if (!title.startsWith(`${name} `)) return title;
   const rest = title.slice(name.length + 1);
-  return rest.charAt(0).toUpperCase() + rest.slice(1);
+  return capitalized(rest);
 }
 
 function pageShape(
