@@ -1,8 +1,8 @@
 /** A lecture as plain JSON. Its text stays Markdown, so that an error in one slide cannot damage the others. */
+import * as v from 'valibot';
 import { CURRENT_RELEASE } from '../lesson/course/version.ts';
 import { digest } from '../lesson/ids/digest.ts';
 import { idFrom } from '../lesson/ids/id.ts';
-import { questionBlocksIn } from './question-blocks.ts';
 
 /** The highest value of `lecture:` in the front matter that can be read. */
 export const FORMAT_VERSION = 5;
@@ -22,51 +22,58 @@ export type SlideLayout = (typeof LAYOUTS)[number];
 /** Whether the text of such an item may have questions. Lessons and problems bring their own. */
 export const canAsk = (kind: ItemKind): boolean => !isFromLesson(kind) && kind !== 'practice';
 
-export interface LectureItem {
-  /** Unique within the lecture. Addresses and saved answers refer to it. */
-  readonly id: string;
-  readonly kind: ItemKind;
-  /** `deck/number`, a demonstration's id, `lesson/step`, a lab's address or `topic/number`; empty for a slide. */
-  readonly target: string;
-  /** For a step or a demonstration: the release of Parley in which it was chosen. Absent if that is not known. */
-  readonly release?: string | undefined;
-  /** The items that accepted updates have replaced with this one, as `TARGET@RELEASE` with commas between them. */
-  readonly was?: string | undefined;
-  /** The first and the last stop of a passage, as `STEP` or `STEP/STOP`. Default: those of the target. */
-  readonly from?: string | undefined;
-  readonly to?: string | undefined;
-  /** The sentences of a passage that the lecturer has changed, as lines of `STEP/STOP: sentence`. */
-  readonly reworded?: string | undefined;
-  /** The lecturer's version of the target's lesson or demonstration, in Markdown. Its questions keep the target's names. */
-  readonly edited?: string | undefined;
-  /** Empty for the title of the target. */
-  readonly title: string;
-  /** The planned time. Default: that of the target. */
-  readonly seconds?: number | undefined;
-  readonly layout?: SlideLayout | undefined;
-  /** Markdown, with a `predict` block for each question. */
-  readonly text: string;
-  /** Private speaker notes. */
-  readonly notes: string;
-}
+const optionalText = v.optional(v.string());
+const textByName = v.pipe(v.record(v.string(), v.string()), v.readonly());
 
-export interface Lecture {
+/** `fields.ts` says of each field how a file writes it, and whether students get it. */
+export const itemSchema = v.object({
+  /** Unique within the lecture. Addresses and saved answers refer to it. */
+  id: v.string(),
+  kind: v.picklist(ITEM_KINDS),
+  /** `deck/number`, a demonstration's id, `lesson/step`, a lab's address or `topic/number`; empty for a slide. */
+  target: v.string(),
+  /** For a step or a demonstration: the release of Parley in which it was chosen. Absent if that is not known. */
+  release: optionalText,
+  /** The items that accepted updates have replaced with this one, as `TARGET@RELEASE` with commas between them. */
+  was: optionalText,
+  /** The first and the last stop of a passage, as `STEP` or `STEP/STOP`. Default: those of the target. */
+  from: optionalText,
+  to: optionalText,
+  /** The sentences of a passage that the lecturer has changed, as lines of `STEP/STOP: sentence`. */
+  reworded: optionalText,
+  /** The lecturer's version of the target's lesson or demonstration, in Markdown. Its questions keep the target's names. */
+  edited: optionalText,
+  /** Empty for the title of the target. */
+  title: v.string(),
+  /** The planned time. Default: that of the target. */
+  seconds: v.optional(v.number()),
+  layout: v.optional(v.picklist(LAYOUTS)),
+  /** Markdown, with a `predict` block for each question. */
+  text: v.string(),
+  /** Private speaker notes. */
+  notes: v.string(),
+});
+export type LectureItem = Readonly<v.InferOutput<typeof itemSchema>>;
+
+export const lectureSchema = v.object({
   /** The name under which students' answers are saved. */
-  readonly id: string;
-  readonly title: string;
-  readonly description: string;
+  id: v.string(),
+  title: v.string(),
+  description: v.string(),
   /** The front matter of other slide tools has these. They are kept, but not shown. */
-  readonly author?: string | undefined;
-  readonly date?: string | undefined;
-  readonly lang: string;
+  author: optionalText,
+  date: optionalText,
+  lang: v.string(),
   /** The planned time of a page that has none of its own. */
-  readonly pageSeconds?: number | undefined;
-  readonly items: readonly LectureItem[];
+  pageSeconds: v.optional(v.number()),
+  /** Merging the work of two tabs can exceed the limit of a file. */
+  items: v.pipe(v.array(v.pipe(itemSchema, v.readonly())), v.maxLength(4 * MAX_ITEMS), v.readonly()),
   /** The addresses of `[label]: address` lines by lowercase label. Images are stored here as data URLs. */
-  readonly definitions: Readonly<Record<string, string>>;
+  definitions: textByName,
   /** The Markdown of lessons that are not part of the course, as they were when they were added, by the id that items use. */
-  readonly lessons: Readonly<Record<string, string>>;
-}
+  lessons: textByName,
+});
+export type Lecture = Readonly<v.InferOutput<typeof lectureSchema>>;
 
 /** The planned time of an item that has none of its own. */
 export const DEFAULT_SECONDS: Readonly<Record<ItemKind, number>> = {
@@ -90,18 +97,6 @@ export const emptyLecture = (id: string): Lecture => ({
   definitions: {},
   lessons: {},
 });
-
-/** The format version that introduced what an item uses. */
-export function itemVersionOf({ kind, layout, text, from, to, reworded, edited }: LectureItem): number {
-  if (edited !== undefined) return 5;
-  if ((from ?? to ?? reworded) !== undefined) return 4;
-  if (kind === 'demo') return 3;
-  return kind === 'page' || layout !== undefined || questionBlocksIn(text).length > 0 ? 2 : 1;
-}
-
-/** The lowest format version that can hold a lecture. Earlier releases then open what they can show, and refuse the rest clearly. */
-export const formatVersionOf = ({ items, pageSeconds }: Lecture): number =>
-  Math.max(pageSeconds === undefined ? 1 : 4, ...items.map(itemVersionOf));
 
 /** An item that has no id yet. */
 export const newItem = (kind: ItemKind, target = ''): LectureItem => ({

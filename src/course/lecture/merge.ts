@@ -1,21 +1,8 @@
 /** A three-way merge of lectures. It combines the edits of two tabs, and undoes an edit without undoing later ones. */
+import { frontMatterFields, itemFields } from './fields.ts';
 import { freeId, type Lecture, type LectureItem } from './lecture.ts';
 
-const FIELDS = [
-  'kind',
-  'target',
-  'release',
-  'was',
-  'from',
-  'to',
-  'reworded',
-  'edited',
-  'title',
-  'seconds',
-  'layout',
-  'text',
-  'notes',
-] as const;
+const FIELDS = itemFields.map(([field]) => field);
 
 const isSameItem = (a: LectureItem, b: LectureItem): boolean =>
   FIELDS.every((field) => a[field] === b[field]);
@@ -93,10 +80,12 @@ export function mergeLectures(
     onConflict?.(field);
     return `${mine[field]} / ${theirs[field]}`;
   };
-  const pageSeconds = changed(base.pageSeconds, mine.pageSeconds, theirs.pageSeconds);
+  const theirChanges = frontMatterFields
+    .filter(([field]) => mine[field] === base[field] && theirs[field] !== base[field])
+    .map(([field]): [string, unknown] => [field, theirs[field]]);
   return {
     ...mine,
-    ...(pageSeconds !== mine.pageSeconds && { pageSeconds }),
+    ...Object.fromEntries(theirChanges),
     title: text('title'),
     description: text('description'),
     items: order.flatMap((id) =>

@@ -1,15 +1,13 @@
 /** Reads a lecture file. An error in one item is reported, and the others are still read. */
 import { isSeq } from 'yaml';
-import { isId } from '../../engine/spelling.ts';
 import { extractImages } from '../lesson/files/image-data.ts';
-import { idFrom } from '../lesson/ids/id.ts';
 import { limits, megabytes } from '../lesson/limits.ts';
 import { splitFrontMatter } from '../lesson/parser/frontmatter-text.ts';
-import { parsePlannedTime } from '../lesson/parser/planned-time.ts';
 import { normalizeText } from '../lesson/parser/typography.ts';
 import { readYaml } from '../lesson/parser/yaml-reader.ts';
 import { inOrder, type Problem, problemAt, type Report } from '../lesson/problem.ts';
 import { isLectureText } from './detect.ts';
+import { frontMatterFields } from './fields.ts';
 import {
   derivedId,
   emptyLecture,
@@ -95,12 +93,12 @@ export function parseLecture(markdown: string): ParsedLecture {
   };
 }
 
-interface FrontMatter extends Lecture {
+interface Head extends Lecture {
   readonly version: number;
   readonly release: string | undefined;
 }
 
-function readHead(yaml: string, firstLine: number, report: Report): FrontMatter {
+function readHead(yaml: string, firstLine: number, report: Report): Head {
   const quoted = yaml
     .replace(
       /^(description: +)([^"'|>\n].*: .*)/im,
@@ -112,54 +110,33 @@ function readHead(yaml: string, firstLine: number, report: Report): FrontMatter 
   const entries = reader.entries(reader.root, 'the front matter', [
     'lecture',
     'release',
-    'id',
-    'title',
-    'description',
-    'author',
-    'date',
-    'lang',
-    'page-time',
+    ...frontMatterFields.map(([, { key }]) => key.name),
   ]);
-  const read = (key: string): string | undefined =>
-    entries.has(key) ? reader.text(entries.get(key)!, key) : undefined;
-  const optional = (key: string): Readonly<Record<string, string>> => {
+  const read = (key: string, mayBeList = false): string | undefined => {
     const value = entries.get(key);
-    const parts = !value ? [] : isSeq(value.node) ? reader.items(value, key) : [value];
-    const text = parts.flatMap((part) => reader.text(part, key) ?? []).join(', ');
-    return text === '' ? {} : { [key]: text };
+    if (!value) return undefined;
+    if (!mayBeList || !isSeq(value.node)) return reader.text(value, key);
+    return reader
+      .items(value, key)
+      .flatMap((part) => reader.text(part, key) ?? [])
+      .join(', ');
   };
-  const blank = emptyLecture('');
-  const [version, id, title = blank.title] = [Number(read('lecture')), read('id'), read('title')];
+  const [version, release] = [Number(read('lecture')), read('release')];
   if (!(version >= 1))
     report(entries.get('lecture')?.line ?? 1, 1, 'the format version is missing', `write lecture: 1`);
-  if (id !== undefined && !isId(id))
-    report(
-      entries.get('id')!.line,
-      1,
-      `"${id}" is not a valid id`,
-      'use lowercase letters, digits and hyphens',
-    );
-  const [release, pageTime] = [read('release'), read('page-time')];
-  const pageMs = pageTime === undefined ? undefined : parsePlannedTime(pageTime);
-  if (pageTime !== undefined && pageMs === undefined)
-    report(
-      entries.get('page-time')!.line,
-      1,
-      `"${pageTime}" is not a duration`,
-      'write page-time: 90s or 2m',
-    );
+  const values = frontMatterFields.flatMap(([field, { key }]): [string, unknown][] => {
+    const written = read(key.name, key.mayBeList);
+    const value =
+      written === undefined ? undefined : key.read(written, entries.get(key.name)!.line, 1, report);
+    return value === undefined ? [] : [[field, value]];
+  });
+  const lecture = { ...emptyLecture(''), ...Object.fromEntries(values) };
   return {
-    ...blank,
+    ...lecture,
+    id: lecture.id || idOfTitle(lecture.title),
     version,
     release:
       release === undefined ? undefined : readRelease(release, entries.get('release')!.line, 1, report),
-    id: idFrom(id ?? '') || idOfTitle(title),
-    title,
-    description: read('description') ?? '',
-    ...optional('author'),
-    ...optional('date'),
-    lang: read('lang') ?? blank.lang,
-    ...(pageMs !== undefined && { pageSeconds: Math.round(pageMs / 1000) }),
   };
 }
 

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { studentsText } from '../../../tools/testing/students-text.ts';
 import { plain, plainProse, takesMany } from '../lesson/lesson.ts';
-import { emptyLecture, formatVersionOf, type Lecture, newItem } from './lecture.ts';
+import { formatVersionOf } from './fields.ts';
+import { emptyLecture, type Lecture, newItem } from './lecture.ts';
 import { pageItem } from './pages.ts';
 import { parseLecture } from './parse.ts';
 import { splitNotes } from './private-notes.ts';

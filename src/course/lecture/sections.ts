@@ -43,17 +43,18 @@ function settingsAfter(texts: readonly string[], index: number): number {
   return isRule(texts[end]) && /^[a-z]/.test(texts[index + 1]!) ? end - index - 1 : 0;
 }
 
-/** The item with the attributes of a separate line. */
+/** The item with the attributes of a separate line. Its release and its history count only in its heading. */
 function withAttributes(item: LectureItem, read: LectureItem): LectureItem {
-  const { id, kind, target, from, to, seconds, layout } = read;
+  const { id, kind, target, release: _release, was: _was, ...rest } = read;
+  const { title, text, notes } = item;
   return {
     ...item,
+    ...rest,
+    title,
+    text,
+    notes,
     ...(id !== '' && { id }),
     ...(kind !== 'slide' && { kind, target }),
-    ...(from && { from }),
-    ...(to && { to }),
-    ...(seconds !== undefined && { seconds }),
-    ...(layout && { layout }),
   };
 }
 

@@ -4,8 +4,9 @@ import { withMarkdownImages } from '../lesson/files/image-tags.ts';
 import { fenceAfter, type OpenFence } from '../lesson/parser/open-fence.ts';
 import { plainSpaces } from '../lesson/parser/typography.ts';
 import { isAttributeLine, isRule, isTargetSubheading, isUnderlined } from './boundaries.ts';
-import { isItemHeading, writeItemHeading, writeTime } from './heading.ts';
-import { formatVersionOf, type Lecture, type LectureItem, lessonsUsedBy } from './lecture.ts';
+import { formatVersionOf, frontMatterFields, writtenValue } from './fields.ts';
+import { isItemHeading, writeItemHeading } from './heading.ts';
+import { type Lecture, type LectureItem, lessonsUsedBy } from './lecture.ts';
 import { splitNotes } from './private-notes.ts';
 import { commonRelease } from './releases.ts';
 import { rewordingBlock } from './rewording.ts';
@@ -63,18 +64,14 @@ export function usedDefinitions(markdown: string, all: readonly Definition[]): r
 
 /** The text of the file. Images and lessons that no item uses are left out. */
 export function writeLecture(lecture: Lecture): string {
-  const { id, title, description, author, date, lang, pageSeconds, definitions, lessons } = lecture;
+  const { definitions, lessons } = lecture;
   const release = commonRelease(lecture);
   const head = {
     lecture: formatVersionOf(lecture),
     release,
-    id,
-    title: title.trim() || undefined,
-    description: description.trim() || undefined,
-    author,
-    date,
-    lang: lang === 'en' ? undefined : lang,
-    'page-time': pageSeconds === undefined ? undefined : writeTime(pageSeconds),
+    ...Object.fromEntries(
+      frontMatterFields.map(([field, { key }]) => [key.name, writtenValue(key, lecture[field])]),
+    ),
   };
   const items = lecture.items.map((item) => writeItem(item, release));
   return `${[

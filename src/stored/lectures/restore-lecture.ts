@@ -1,10 +1,6 @@
 /** The door for lectures. It gives each step and demonstration the release in which it was chosen, if the file does not say. */
-import {
-  itemVersionOf,
-  type Lecture,
-  type LectureItem,
-  lessonsUsedBy,
-} from '../../course/lecture/lecture.ts';
+import { itemVersionOf } from '../../course/lecture/fields.ts';
+import { type Lecture, type LectureItem, lessonsUsedBy } from '../../course/lecture/lecture.ts';
 import { lacksRelease } from '../../course/lecture/releases.ts';
 import { compareReleases, CURRENT_RELEASE } from '../../course/lesson/course/version.ts';
 import { chooseEdition, type Fit } from '../editions/choose-edition.ts';

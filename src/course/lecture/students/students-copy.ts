@@ -2,7 +2,8 @@
 import { messageOf } from '../../../engine/words.ts';
 import { budgets } from '../../lesson/budgets.ts';
 import { passageStopsOf } from '../../lesson/passage-stops.ts';
-import { isFromLesson, type Lecture, type LectureItem } from '../lecture.ts';
+import { type FrontMatter, frontMatterFields, sharedFields } from '../fields.ts';
+import { emptyLecture, isFromLesson, type Lecture, type LectureItem } from '../lecture.ts';
 import { rangeOf } from '../passage.ts';
 import { findEditedStep, findStep } from '../targets.ts';
 import { writeLecture } from '../write.ts';
@@ -90,10 +91,7 @@ export async function studentsCopy(lecture: Lecture, access: CopyAccess): Promis
       writeStudentsLesson(passages[0]!.read, new Set(passages.flatMap(({ places }) => places))),
     ]),
   );
-  const { id, title, description, lang, pageSeconds, definitions } = lecture;
+  const frontMatter = { ...emptyLecture(''), ...sharedFields<FrontMatter>(frontMatterFields, lecture) };
   // Only the images that the items use are written.
-  return {
-    text: writeLecture({ id, title, description, lang, pageSeconds, definitions, items, lessons }),
-    decks,
-  };
+  return { text: writeLecture({ ...frontMatter, definitions: lecture.definitions, items, lessons }), decks };
 }

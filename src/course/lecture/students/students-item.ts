@@ -1,5 +1,6 @@
-/** An item as students get it. Each field is named here, so a new one stays private until it is added. */
-import { canAsk, type Lecture, type LectureItem } from '../lecture.ts';
+/** An item as students get it. */
+import { itemFields, sharedFields } from '../fields.ts';
+import { canAsk, type Lecture, type LectureItem, newItem } from '../lecture.ts';
 import { splitNotes } from '../private-notes.ts';
 import { questionBlocksIn, withoutQuestions } from '../question-blocks.ts';
 import { sentencesIn, shownWords, withSentence } from '../rewording.ts';
@@ -18,7 +19,6 @@ function shownText({ kind, text: written }: LectureItem, lecture: Lecture): stri
 
 /** `places` are the stops that a passage shows, if they are known. */
 export function studentsItem(item: LectureItem, lecture: Lecture, places?: readonly string[]): LectureItem {
-  const { id, kind, target, release, was, from, to, title, seconds, layout } = item;
   const reworded = [...sentencesIn(item.reworded)]
     .filter(([place]) => places?.includes(place) ?? true)
     .reduce<string | undefined>(
@@ -26,5 +26,5 @@ export function studentsItem(item: LectureItem, lecture: Lecture, places?: reado
       undefined,
     );
   const text = shownText(item, lecture);
-  return { id, kind, target, release, was, from, to, reworded, title, seconds, layout, text, notes: '' };
+  return { ...newItem('slide'), ...sharedFields(itemFields, item), reworded, text };
 }

@@ -1,4 +1,5 @@
 /** Prepares the items of a lecture for display. An item that cannot be loaded becomes a slide that says why. */
+import { itemFields } from '../../../../course/lecture/fields.ts';
 import { messageOf } from '../../../../engine/words.ts';
 import { canAsk, type ItemKind, type Lecture, type LectureItem } from '../../../../course/lecture/lecture.ts';
 import { splitNotes } from '../../../../course/lecture/private-notes.ts';
@@ -178,8 +179,9 @@ export function createItemLoader(): (lecture: Lecture) => Promise<readonly Loade
     last = lecture;
     return Promise.all(
       lecture.items.map((item) => {
-        const { kind, release, target, from, to, reworded, edited } = item;
-        const key = JSON.stringify([kind, release, target, from, to, reworded, edited]);
+        const key = JSON.stringify(
+          itemFields.map(([field, { affectsTarget }]) => affectsTarget && item[field]),
+        );
         if (!targets.has(key)) targets.set(key, loadTargets(item, lecture));
         if (!loaded.has(item)) loaded.set(item, loadParts(item, lecture, targets.get(key)));
         return loaded.get(item)!;

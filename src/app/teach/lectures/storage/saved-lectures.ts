@@ -1,13 +1,7 @@
 /** Stores the user's lectures in IndexedDB. One that the browser refuses stays in memory until the page closes. */
 import { del, get, update, values } from 'idb-keyval';
 import * as v from 'valibot';
-import {
-  ITEM_KINDS,
-  LAYOUTS,
-  type Lecture,
-  lessonsUsedBy,
-  MAX_ITEMS,
-} from '../../../../course/lecture/lecture.ts';
+import { type Lecture, lectureSchema, lessonsUsedBy } from '../../../../course/lecture/lecture.ts';
 import { type MergeConflict, mergeLectures } from '../../../../course/lecture/merge.ts';
 import { isOwn } from '../../../../course/lesson/ids/id.ts';
 import { newId, ownLessons } from '../../../parts/own-lessons/own-lessons.ts';
@@ -15,52 +9,15 @@ import { openDatabase } from '../../../shell/database.ts';
 import { requestPersistence } from '../../../shell/persistence.ts';
 import { restoreLecture, withPlayedLessons } from '../../../../stored/lectures/restore-lecture.ts';
 
-export interface SavedLecture {
-  /** Begins with `own-`. */
-  readonly key: string;
-  readonly lecture: Lecture;
-  /** In ms since 1970. */
-  readonly changed: number;
-  /** A record without it needs `withPlayedLessons`. */
-  readonly playsItsCopies?: boolean | undefined;
-}
-
-const text = v.string();
-const itemSchema = v.object({
-  id: text,
-  kind: v.picklist(ITEM_KINDS),
-  target: text,
-  release: v.optional(text),
-  was: v.optional(v.string()),
-  from: v.optional(text),
-  to: v.optional(text),
-  reworded: v.optional(text),
-  edited: v.optional(text),
-  title: text,
-  seconds: v.optional(v.number()),
-  layout: v.optional(v.picklist(LAYOUTS)),
-  text,
-  notes: text,
-});
-const lectureSchema = v.object({
-  id: text,
-  title: text,
-  description: text,
-  author: v.optional(text),
-  date: v.optional(text),
-  lang: text,
-  pageSeconds: v.optional(v.number()),
-  // Merging the work of two tabs can exceed the limit.
-  items: v.pipe(v.array(itemSchema), v.maxLength(4 * MAX_ITEMS)),
-  definitions: v.record(text, text),
-  lessons: v.record(text, text),
-});
 const schema = v.object({
-  key: v.pipe(text, v.regex(/^own-[a-z\d]+$/)),
-  lecture: lectureSchema,
+  key: v.pipe(v.string(), v.regex(/^own-[a-z\d]+$/)),
+  lecture: v.pipe(lectureSchema, v.readonly()),
+  /** In ms since 1970. */
   changed: v.number(),
+  /** A record without it needs `withPlayedLessons`. */
   playsItsCopies: v.optional(v.boolean()),
 });
+export type SavedLecture = Readonly<v.InferOutput<typeof schema>>;
 
 export const isSavedLecture = (value: unknown): value is SavedLecture => v.is(schema, value);
 
