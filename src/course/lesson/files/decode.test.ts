@@ -26,6 +26,11 @@ it('decodes Windows-1252 with a warning', () => {
   expect(decoded.ok && decoded.warning).toContain('line 2');
 });
 
+it.each(['## A\nBy Hélène Peña.\n', 'El líder és elegit, però això és difícil.'])(
+  'does not take the Windows-1252 of %j for another code page',
+  (text) => expect(decodeText(bytes(text), 'f')).toMatchObject({ text }),
+);
+
 it.each([
   ['is a Word document', zipSync({ 'word/document.xml': bytes('<w/>') })],
   ['is a ZIP archive', zipSync({ 'a.md': bytes('## A') })],

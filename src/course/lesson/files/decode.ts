@@ -31,7 +31,8 @@ function documentFormat(bytes: Uint8Array, name: string): string | undefined {
   return isZip ? 'a ZIP archive' : 'a Microsoft Office document';
 }
 
-function unicodeEncoding(bytes: Uint8Array): string {
+/** Tells UTF-16, which PowerShell and some editors write, from UTF-8 by the first bytes of a file. */
+export function unicodeEncoding(bytes: Uint8Array): string {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return 'utf-16le';
   if (bytes[0] === 0xfe && bytes[1] === 0xff) return 'utf-16be';
   // Markdown and JSON contain ASCII punctuation, which has a zero high byte in UTF-16.

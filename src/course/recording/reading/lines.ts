@@ -1,4 +1,5 @@
 /** Splits the bytes of a recording into lines, as they arrive and within the limits. */
+import { unicodeEncoding } from '../../lesson/files/decode.ts';
 import { RECORDING_LIMITS, RecordingError } from '../format.ts';
 import { GzipReader } from './gzip.ts';
 
@@ -8,10 +9,6 @@ export const tooLarge = (what: string): RecordingError =>
 export function refuseIfTooLarge(bytes: number): void {
   if (bytes > RECORDING_LIMITS.bytes) throw tooLarge(`${RECORDING_LIMITS.bytes / 1e6} MB of text`);
 }
-
-/** PowerShell redirects output as UTF-16. */
-const encodingOf = ([first, second]: Uint8Array): string =>
-  first === 0xff || second === 0 ? 'utf-16le' : first === 0xfe || first === 0 ? 'utf-16be' : 'utf-8';
 
 export class LineSplitter {
   private readonly onLine: (text: string, line: number) => void;
@@ -59,7 +56,7 @@ export class LineSplitter {
   private split(bytes: Uint8Array): void {
     if (bytes.length === 0) return;
     refuseIfTooLarge((this.bytes += bytes.length));
-    this.decoder ??= new TextDecoder(encodingOf(bytes));
+    this.decoder ??= new TextDecoder(unicodeEncoding(bytes));
     const decoded = this.decoder.decode(bytes, { stream: true });
     if (decoded === '') return;
     const parts = (this.endsInReturn ? decoded.replace(/^\n/, '') : decoded).split(/\r\n?|\n/);

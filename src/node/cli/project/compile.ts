@@ -5,6 +5,7 @@ import { join, relative } from '../../files/paths.ts';
 import { didYouMean } from '../../../engine/spelling.ts';
 import { messageOf } from '../../../engine/words.ts';
 import { currentLessonId } from '../../../stored/ids/moved-lessons.ts';
+import { decodeText } from '../../../course/lesson/files/decode.ts';
 import { isOwn } from '../../../course/lesson/ids/id.ts';
 import type { Lesson } from '../../../course/lesson/lesson.ts';
 import { type Problem, problemAt, problemLine } from '../../../course/lesson/problem.ts';
@@ -41,7 +42,10 @@ const Settings = v.pipe(
 );
 
 function addSettings(project: Project, file: string): void {
-  const result = v.safeParse(Settings, readFileSync(file, 'utf8').trim());
+  const read = decodeText(readFileSync(file), file);
+  if (!read.ok) throw new InputError(read.why);
+  if (read.warning !== undefined) project.warnings.push(read.warning);
+  const result = v.safeParse(Settings, read.text.trim());
   if (!result.success)
     throw new InputError(
       `${file}  ${result.issues[0].message}   hint: write { "title": "…", "description": "…", "referenceSolutions": false, "pdfNotes": true, "lessonNotes": true }; each is optional`,
