@@ -17,7 +17,7 @@ module.exports = {
     parts: ['encoding', 'lesson', 'practice', 'lecture', 'exercise', 'recording'],
     packages: [
       ...['mdast*', 'micromark-extension-*', 'image-meta', 'temml', 'yaml', 'fflate', 'valibot'],
-      ...['@jitl/quickjs-*', 'quickjs-emscripten-core', 'sucrase', '@cantoo/pdf-lib'],
+      ...['@jitl/quickjs-*', 'quickjs-emscripten-core', 'sucrase', '@cantoo/pdf-lib', 'js-base64'],
     ],
   },
   playback: {
@@ -41,7 +41,7 @@ module.exports = {
     parts: ['files', 'class-server', 'cli'],
     packages: [
       ...['socket.io', '@socket.io/redis-streams-adapter', 'ioredis', 'rate-limiter-flexible', 'valibot'],
-      ...['@resvg/resvg-wasm', 'esbuild', 'fflate', 'image-meta', 'pdfjs-dist', 'yaml'],
+      ...['@resvg/resvg-wasm', 'esbuild', 'fast-png', 'fflate', 'image-meta', 'pdfjs-dist', 'yaml'],
     ],
   },
   app: {

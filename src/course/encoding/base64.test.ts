@@ -28,6 +28,6 @@ it.each([
   expect(fromBase64(text, alphabet)).toEqual(bytes);
 });
 
-it.each(['-_8', 'AQIDB', '!'])('refuses %j as standard Base64', (text) => {
-  expect(() => fromBase64(text)).toThrow(/invalid|not correctly encoded/i);
+it.each(['+_8', 'AQIDB', '!'])('refuses %j as standard Base64', (text) => {
+  expect(() => fromBase64(text)).toThrow('malformed');
 });

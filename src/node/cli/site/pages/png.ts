@@ -1,17 +1,9 @@
 /** Writes a drawing of flat colors as a PNG file with a palette, which is a fraction of the size of a full-color one. */
-import { crc32, deflateSync } from 'node:zlib';
+import { encode } from 'fast-png';
 
-const SIGNATURE = Buffer.from('89504e470d0a1a0a', 'hex');
 const PALETTE_SIZE = 256;
 
-function chunk(type: string, data: Uint8Array): Buffer {
-  const bytes = Buffer.concat([Buffer.alloc(4), Buffer.from(type), data, Buffer.alloc(4)]);
-  bytes.writeUInt32BE(data.length);
-  bytes.writeUInt32BE(crc32(bytes.subarray(4, -4)), bytes.length - 4);
-  return bytes;
-}
-
-const channelsOf = (color: number): readonly [number, number, number] => [
+const channelsOf = (color: number): [number, number, number] => [
   color & 255,
   (color >> 8) & 255,
   (color >> 16) & 255,
@@ -36,21 +28,8 @@ export function indexedPng(rgba: Uint8Array, width: number, height: number): Buf
       return [color, distances.indexOf(Math.min(...distances))];
     }),
   );
-  // Each row starts with its filter, which is none.
-  const rows = Buffer.alloc((width + 1) * height);
-  for (let i = 0, index = 0; i < pixels.length; i++) {
-    if (i === 0 || pixels[i] !== pixels[i - 1]) index = indexes.get(pixels[i]!)!;
-    rows[i + Math.floor(i / width) + 1] = index;
-  }
-  // The size is followed by the bit depth and the color type.
-  const header = Buffer.from([0, 0, 0, 0, 0, 0, 0, 0, 8, 3, 0, 0, 0]);
-  header.writeUInt32BE(width);
-  header.writeUInt32BE(height, 4);
-  return Buffer.concat([
-    SIGNATURE,
-    chunk('IHDR', header),
-    chunk('PLTE', Buffer.from(palette.flat())),
-    chunk('IDAT', deflateSync(rows)),
-    chunk('IEND', Buffer.alloc(0)),
-  ]);
+  const data = new Uint8Array(pixels.length);
+  for (let i = 0; i < pixels.length; i++)
+    data[i] = pixels[i] === pixels[i - 1] ? data[i - 1]! : indexes.get(pixels[i]!)!;
+  return Buffer.from(encode({ width, height, channels: 1, palette, data }, { zlib: { level: 6 } }));
 }
