@@ -10,7 +10,7 @@ module.exports = {
   simulator: { uses: ['engine'], parts: ['timeline', 'drivers', 'checker'] },
   views: {
     uses: ['engine', 'simulator/timeline'],
-    packages: ['d3-*', 'framer-motion', 'react', 'react-dom'],
+    packages: ['@floating-ui/dom', 'd3-*', 'framer-motion', 'react', 'react-dom'],
   },
   course: {
     uses: ['engine', 'protocols', 'api', 'simulator'],

@@ -2,7 +2,7 @@
 import { type KeyboardEvent, type ReactElement, type ReactNode, useCallback, useState } from 'react';
 import { Icon, type IconName } from './icons.tsx';
 import { Kbd } from './Kbd.tsx';
-import { placeUnder, type Rect } from './placing.ts';
+import { type Rect, UNDER } from './placing.ts';
 import { Popover } from './Popover.tsx';
 import './menu.css';
 
@@ -49,7 +49,7 @@ export function Menu({ label, name, icon, className = '', children }: MenuProps)
         {!icon && <Icon name="chevron-down" size={12} />}
       </button>
       {anchor && (
-        <Popover anchor={anchor} label={label} onClose={close} position={placeUnder}>
+        <Popover anchor={anchor} label={label} onClose={close} position={UNDER}>
           <div
             className="menu-list"
             role="menu"

@@ -8,7 +8,7 @@ import {
   useLayoutEffect,
   useRef,
 } from 'react';
-import { placeBeside, type Rect } from './placing.ts';
+import { BESIDE, keepPlaced, type Position, type Rect } from './placing.ts';
 import { OverlayScale, raise, TopLayer } from './TopLayer.tsx';
 
 const FOCUSABLE = 'button:not([disabled]), a[href], input:not([disabled]), select, textarea, [tabindex="0"]';
@@ -21,18 +21,12 @@ export interface PopoverProps {
   /** Esc, or a press elsewhere. */
   readonly onClose: () => void;
   /** Chooses its position. It must keep its identity between renders. Default: beside the anchor. */
-  readonly position?: typeof placeBeside;
+  readonly position?: Position;
   readonly children: ReactNode;
 }
 
 /** Open while mounted. Takes focus and restores it on close. */
-export function Popover({
-  anchor,
-  label,
-  onClose,
-  position = placeBeside,
-  children,
-}: PopoverProps): ReactElement {
+export function Popover({ anchor, label, onClose, position = BESIDE, children }: PopoverProps): ReactElement {
   const box = useRef<HTMLDivElement>(null);
   const opener = useRef<Element>(null);
   const { left, top, right, bottom } = anchor;
@@ -51,24 +45,10 @@ export function Popover({
     };
   }, []);
 
-  useLayoutEffect(() => {
-    const panel = box.current;
-    if (!panel) return;
-    const place = () => {
-      const at = position({ left, top, right, bottom }, panel.getBoundingClientRect(), {
-        width: innerWidth,
-        height: innerHeight,
-      });
-      panel.style.left = `${at.left}px`;
-      panel.style.top = `${at.top}px`;
-    };
-    place();
-    const observer = new ResizeObserver(place);
-    observer.observe(panel);
-    return () => {
-      observer.disconnect();
-    };
-  }, [left, top, right, bottom, position, scale]);
+  useLayoutEffect(
+    () => keepPlaced({ left, top, right, bottom }, box.current!, position),
+    [left, top, right, bottom, position, scale],
+  );
 
   useEffect(() => {
     const escape = (event: KeyboardEvent) => {

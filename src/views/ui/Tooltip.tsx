@@ -1,6 +1,6 @@
 /** A tooltip on hover and focus, dismissed with Esc. */
 import { type ReactElement, use, useEffect, useLayoutEffect, useRef, useState } from 'react';
-import { placeUnder } from './placing.ts';
+import { keepPlaced, UNDER } from './placing.ts';
 import { OverlayScale, raise, TopLayer } from './TopLayer.tsx';
 
 /** Wraps one control, which needs its own accessible name because the tooltip is only visual. */
@@ -20,21 +20,7 @@ export function Tooltip({
     const [control, box] = [host.current?.firstElementChild, tip.current];
     if (!control || !box) return undefined;
     raise(box);
-    const place = (): void => {
-      const { left, top } = placeUnder(control.getBoundingClientRect(), box.getBoundingClientRect(), {
-        width: innerWidth,
-        height: innerHeight,
-      });
-      box.style.left = `${left}px`;
-      box.style.top = `${top}px`;
-    };
-    place();
-    // A dialog is centered, so its controls move when its content arrives.
-    const dialog = control.closest('dialog');
-    if (!dialog) return undefined;
-    const observer = new ResizeObserver(place);
-    observer.observe(dialog);
-    return () => observer.disconnect();
+    return keepPlaced(control, box, UNDER);
   }, [isShown]);
 
   // React sends no mouse events from a disabled button, so these are the browser's own.

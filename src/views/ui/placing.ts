@@ -1,4 +1,16 @@
 /** Positions overlays next to an anchor and inside the viewport. Lengths are in CSS px. */
+import {
+  autoUpdate,
+  computePosition,
+  type ComputePositionConfig,
+  type Dimensions,
+  flip,
+  type Middleware,
+  offset,
+  platform,
+  shift,
+  type Side,
+} from '@floating-ui/dom';
 import { clamp } from './clamp.ts';
 
 /** A rectangle in the window, as `getBoundingClientRect` gives it. */
@@ -9,38 +21,97 @@ export interface Rect {
   readonly bottom: number;
 }
 
-/** Width and height. */
-export interface Extent {
-  readonly width: number;
-  readonly height: number;
-}
-
 /** The distance from the anchor, and from the edge of the window. */
-export const GAP = 10;
-export const EDGE = 8;
+const GAP = 10;
+const EDGE = 8;
 
-/** Right of the anchor if there is room, else left of it, else below, else above; never outside the window. */
-export function placeBeside(
-  anchor: Rect,
-  box: Extent,
-  room: Extent,
-): { readonly left: number; readonly top: number } {
-  const lastLeft = room.width - box.width - EDGE;
-  const lastTop = room.height - box.height - EDGE;
-  const middle = clamp((anchor.top + anchor.bottom - box.height) / 2, EDGE, lastTop);
-  if (anchor.right + GAP <= lastLeft) return { left: anchor.right + GAP, top: middle };
-  if (anchor.left - GAP - box.width >= EDGE) return { left: anchor.left - GAP - box.width, top: middle };
-  return placeUnder(anchor, box, room);
+/** An overlay that followed the part of the page that a pinch has magnified could not be panned into view. */
+const WINDOW = { padding: EDGE, rootBoundary: 'layoutViewport' } as const;
+
+/** Chooses the place of an overlay. */
+export type Position = Pick<ComputePositionConfig, 'placement'> & { readonly choose: Middleware };
+
+const firstThatFits = (placement: Side, ...fallbackPlacements: Side[]): Position => ({
+  placement,
+  choose: flip({ ...WINDOW, fallbackPlacements, crossAxis: false }),
+});
+
+export const BESIDE = firstThatFits('right', 'left', 'bottom', 'top');
+export const UNDER = firstThatFits('bottom', 'top');
+
+/** Keeps an overlay in its place until the result is called. */
+export function keepPlaced(
+  anchor: Element | Rect,
+  overlay: HTMLElement,
+  { placement = 'bottom', choose }: Position,
+): () => void {
+  const reference =
+    anchor instanceof Element
+      ? anchor
+      : {
+          getBoundingClientRect: () =>
+            new DOMRect(anchor.left, anchor.top, anchor.right - anchor.left, anchor.bottom - anchor.top),
+        };
+  const config = {
+    placement,
+    strategy: 'fixed',
+    middleware: [offset(GAP), choose, shift({ ...WINDOW, crossAxis: true })],
+    // The projector magnifies overlays, and the library would measure their unscaled size.
+    platform: { ...platform, getDimensions: () => overlay.getBoundingClientRect() },
+  } satisfies ComputePositionConfig;
+  return autoUpdate(reference, overlay, () => {
+    void computePosition(reference, overlay, config).then(({ x, y }) =>
+      Object.assign(overlay.style, { left: `${x}px`, top: `${y}px` }),
+    );
+  });
 }
 
-/** Below the anchor, centered, if there is room, else above it; never outside the window. */
-export function placeUnder(
+const overlap = (a: Rect, b: Rect): number =>
+  Math.max(0, Math.min(a.right, b.right) - Math.max(a.left, b.left)) *
+  Math.max(0, Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top));
+
+/** Covering the anchor is this many times worse than covering an obstacle. */
+const ANCHOR_WEIGHT = 100;
+
+/** Never outside the window. Of equally good places, it takes the first: right, left, below, above. */
+export function placeClear(
   anchor: Rect,
-  box: Extent,
-  room: Extent,
-): { readonly left: number; readonly top: number } {
-  const lastTop = room.height - box.height - EDGE;
-  const left = clamp((anchor.left + anchor.right - box.width) / 2, EDGE, room.width - box.width - EDGE);
-  const below = anchor.bottom + GAP;
-  return { left, top: clamp(below <= lastTop ? below : anchor.top - GAP - box.height, EDGE, lastTop) };
+  box: Dimensions,
+  room: Dimensions,
+  obstacles: readonly Rect[],
+): Pick<Rect, 'left' | 'top'> {
+  const across = [anchor.right + GAP, anchor.left - GAP - box.width];
+  const along = [anchor.bottom + GAP, anchor.top - GAP - box.height];
+  const tops = [anchor.top - GAP, anchor.bottom + GAP - box.height];
+  const middle = (anchor.left + anchor.right - box.width) / 2;
+  const places = [
+    ...tops.flatMap((top) => across.map((left) => ({ left, top }))),
+    ...along.map((top) => ({ left: middle, top })),
+  ].map(({ left, top }) => ({
+    left: clamp(left, EDGE, room.width - box.width - EDGE),
+    top: clamp(top, EDGE, room.height - box.height - EDGE),
+  }));
+  const costOf = ({ left, top }: (typeof places)[number]): number => {
+    const rect = { left, top, right: left + box.width, bottom: top + box.height };
+    return obstacles.reduce((sum, one) => sum + overlap(rect, one), ANCHOR_WEIGHT * overlap(rect, anchor));
+  };
+  return places.reduce((best, place) => (costOf(place) < costOf(best) ? place : best));
 }
+
+/** Right beside the anchor, on the side where it hides least of these elements. */
+export const clearOf = (selector: string): Position => ({
+  choose: {
+    name: 'clearOf',
+    fn({
+      rects: {
+        reference: { x, y, width, height },
+        floating,
+      },
+    }) {
+      const obstacles = [...document.querySelectorAll(selector)].map((one) => one.getBoundingClientRect());
+      const room = { width: innerWidth, height: innerHeight };
+      const { left, top } = placeClear(new DOMRect(x, y, width, height), floating, room, obstacles);
+      return { x: left, y: top };
+    },
+  },
+});

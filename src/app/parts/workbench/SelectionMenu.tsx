@@ -10,7 +10,7 @@ import { linkActionsOf, type MenuItem } from './action-menus.ts';
 import { isSlowLink, slownessBetween } from './fault-choices.ts';
 import { usePlayer } from './hooks.ts';
 import { InspectorView } from '../../../views/panels/inspector/lazy.ts';
-import { anchorOf, middleOf, placeNodeMenu } from './menu-anchor.ts';
+import { anchorOf, middleOf, NODE_MENU } from './menu-anchor.ts';
 import { NodeMenu } from './NodeMenu.tsx';
 import { askWhy } from './shown-explanation.ts';
 import { HoldTime } from './hold-time.ts';
@@ -77,7 +77,7 @@ export function SelectionMenu(props: SelectionMenuProps): ReactElement | null {
           anchor={anchor}
           label={LABELS.whatWith(node.id)}
           onClose={onClose}
-          position={placeNodeMenu}
+          position={NODE_MENU}
         >
           <NodeMenu
             player={player}
@@ -102,7 +102,7 @@ export function SelectionMenu(props: SelectionMenuProps): ReactElement | null {
           anchor={anchor}
           label="Actions for this message"
           onClose={onClose}
-          position={placeNodeMenu}
+          position={NODE_MENU}
         >
           <MessageMenu {...{ player, world, messages, act, allows }} />
           <HoldTime player={player} onOvertaken={onClose} />

@@ -1,7 +1,6 @@
 /** Finds the element that a selection's menu opens beside. */
 import type { NodeId } from '../../../engine/world.ts';
-import { placeClear } from '../../../views/ui/place-clear.ts';
-import type { placeBeside, Rect } from '../../../views/ui/placing.ts';
+import { clearOf, type Rect } from '../../../views/ui/placing.ts';
 import type { Selection } from '../../../views/shared/input/selection.ts';
 
 /** Of a figure's runs, only one belongs to the player. */
@@ -44,10 +43,4 @@ export function middleOf({ left, top, right, bottom }: Rect): Rect {
 }
 
 /** Beside the node, hiding as little of the other nodes as it can. */
-export const placeNodeMenu: typeof placeBeside = (anchor, box, room) =>
-  placeClear(
-    anchor,
-    box,
-    room,
-    [...document.querySelectorAll('.figure-main [data-node]')].map((node) => node.getBoundingClientRect()),
-  );
+export const NODE_MENU = clearOf('.figure-main [data-node]');
