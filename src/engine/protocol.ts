@@ -61,7 +61,7 @@ export interface OptionSpec {
   readonly counts?: string;
 }
 
-/** A phrase that lessons may use, e.g. `commit of {node} is {number}`. See `phrase.ts` for the placeholders. */
+/** A phrase that lessons may use, e.g. `commitIndex of {node} is {number}`. See `phrase.ts` for the placeholders. */
 export interface ClaimSpec {
   readonly pattern: string;
   /** Other accepted spellings, with the same slots. */

@@ -174,14 +174,14 @@ it('refuses a signature that a correct node has never sent', () => {
 
 it('refuses to order a request that was signed as read-only', () => {
   expect(() =>
-    play('pbft', [...FAULTY, 'tell C1 X?', 'forge Relay X? by S2 to S1'], { reads: 'at once' }),
+    play('pbft', [...FAULTY, 'submit X? to C1', 'forge Relay X? by S2 to S1'], { reads: 'at once' }),
   ).toThrow('client’s signature');
 });
 
 it('rewrites a message in flight in the same notation, under the same limits', () => {
   const run = play('pbft', [
     'S1 turns traitor and lies',
-    'tell C1 X=1',
+    'submit X=1 to C1',
     'S1 hears ClientRequest from C1',
     'fire patience of S1',
     'S1 says ViewChange 7 in its ViewChange to S2',
@@ -200,8 +200,8 @@ it('lets Byzantine nodes sign for each other, and replays long forgeries from a 
     ...FAULTY,
     'S1 turns traitor and lies',
     'S4 turns traitor and lies',
-    'tell C1 X=1',
-    'tell C2 X=1',
+    'submit X=1 to C1',
+    'submit X=1 to C2',
   ]);
   const text =
     'NewView 1 with (ViewChange 1 from S1 S4) (ViewChange 1 with (Prepare C2:1 at 2 in view 0 from S2 S4) from S2)';
@@ -212,5 +212,5 @@ it('lets Byzantine nodes sign for each other, and replays long forgeries from a 
     replay(again, readUserActions(setup.cluster, writeUserActions(setup.cluster, userActionsOf(run.branch)))),
   ).toBeUndefined();
   expect(fingerprint(latest(again).world)).toBe(fingerprint(latest(run).world));
-  playLines(again, ['S3 hears NewView from S2', '? orders of S3 is 1 nothing · 2 X=1']);
+  playLines(again, ['S3 hears NewView from S2', '? prePrepared of S3 is 1 nothing · 2 X=1']);
 });

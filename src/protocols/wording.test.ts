@@ -30,7 +30,7 @@ it.each([raft, vr])('$title accepts "is" and "are" in a claim about members', (p
 
 it('does not present a no vote as an acknowledgment', () => {
   const world = play(twoPhaseCommit, { coordinator: 1, participant: 3 }, [
-    'tell P2 vote no',
+    'submit vote no to P2',
     'begin',
     'deliver Prepare C->P2',
     'deliver No P2->C',

@@ -5,8 +5,8 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { join } from '../../src/node/files/paths.ts';
-import { readLesson } from '../../src/course/lesson/read.ts';
 import { openLesson } from '../../src/node/cli/lesson-file.ts';
+import { restoreLessonFile } from '../../src/stored/lessons/restore-lesson.ts';
 
 let folder = '';
 beforeEach(() => {
@@ -60,7 +60,7 @@ it('adds ids in place, and embeds images only in the packed copy', async () => {
   expect(run(file, '--add-ids', `--pack=${packed}`)).toMatchObject({ status: 0 });
   expect(readFileSync(file, 'utf8')).toMatch(/^id: formatting$[^]*```predict #/m);
   expect(readFileSync(file, 'utf8')).not.toContain('base64');
-  expect(await readLesson(readFileSync(packed, 'utf8'))).toMatchObject({ ok: true });
+  expect(await restoreLessonFile(readFileSync(packed, 'utf8'))).toMatchObject({ ok: true });
 });
 
 it.each([
@@ -77,5 +77,5 @@ it.each([
   );
   writeFileSync(join(folder, 'a.md'), `## A\n${image}`);
   const opened = await openLesson(join(folder, 'a.md'));
-  expect(JSON.stringify(opened.ok ? await readLesson(opened.text) : opened)).toContain('"width":480');
+  expect(JSON.stringify(opened.ok ? await restoreLessonFile(opened.text) : opened)).toContain('"width":480');
 });

@@ -65,11 +65,11 @@ export const SCENARIO_CLAIMS: Readonly<Record<string, Readonly<Record<string, Tr
        ? log of S7 is 1 1 1 2 2 2 3 3 3 3 3; ? not electable S3; timeout S1; settle; ? leader of term 8 is S1`,
     ],
     'figure-8': [
-      `? leader of term 4 is S1; ? log of S1 S2 S3 is 1 2; ? commit of S1 is 0; crash S1; restart S5;
+      `? leader of term 4 is S1; ? log of S1 S2 S3 is 1 2; ? commitIndex of S1 is 0; crash S1; restart S5;
        timeout S5; settle; timeout S5; settle; ? S5 is leader; ? log of S2 S3 is 1 3`,
     ],
     'figure-8-three': [
-      '? leader of term 3 is S1; ? log of S1 S3 is 1; ? entry 1 of S1 S3 is x; ? log of S2 is 2; ? commit of S1 is 0',
+      '? leader of term 3 is S1; ? log of S1 S3 is 1; ? entry 1 of S1 S3 is x; ? log of S2 is 2; ? commitIndex of S1 is 0',
     ],
     'old-leader': [
       `play 1000ms; ? S1 is leader; ? term of S1 is 1; ? S3 is leader; ? term of S3 is 2; ? commit of S1 is 1;
@@ -86,8 +86,8 @@ export const SCENARIO_CLAIMS: Readonly<Record<string, Readonly<Record<string, Tr
       '? S1 is leader; ? members of S1 are S1 S2 S3; ? log of S4 is nothing; play 2000ms; ? members of S3 S4 S5 are S3 S4 S5; ! S1 is leader',
     ],
     'one-in-one-out': [
-      `? S1 is leader; ? members of S5 are none; switch off SW-SS3; add S5 at S1; rep S1 -> S5; drop all; elect S2 with S3 S4; drop all; remove S1 at S2; rep S2 -> S3;
-       drop all; ? commit of S2 is 1; ? members of S1 S5 are ${FIVE}; ? members of S2 S3 are S2 S3 S4; violates I14`,
+      `? S1 is leader; ? members of S5 are none; switch off SW-SS3; add S5 at S1; replicate S1 -> S5; drop all; elect S2 with S3 S4; drop all; remove S1 at S2; rep S2 -> S3;
+       drop all; ? commitIndex of S2 is 1; ? members of S1 S5 are ${FIVE}; ? members of S2 S3 are S2 S3 S4; violates I14`,
     ],
     disturber: [
       '? members of S4 are S2 S3 S4; ? members of S1 are S1 S2 S3 S4; ? S4 is leader; timeout S1; settle; ! S4 is leader',
@@ -144,7 +144,7 @@ export const SCENARIO_CLAIMS: Readonly<Record<string, Readonly<Record<string, Tr
     ],
     lamport: [
       `? commit of S2 is 134; ? S2 knows slot 138; ? S2 knows slot 139; ? S2 does not know slot 135; ? slot 136 of S3 is empty;
-       run until leaders are 1; ? S2 is leader; ask C1 to write n=141 at S2; run until answers of C1 are 1; ? n=135 is chosen at slot 135;
+       run until leaders are 1; ? S2 is leader; ask C1 to write n=141 at S2; run until replies to C1 are 1; ? n=135 is chosen at slot 135;
        ? NOOP is chosen at slot 136; ? NOOP is chosen at slot 137; ? n=140 is chosen at slot 140; ? n=141 is chosen at slot 141`,
     ],
     waiting: [

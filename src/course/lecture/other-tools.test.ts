@@ -8,9 +8,9 @@ import { plainProse } from '../lesson/rich-text.ts';
 import { emptyLecture, type Lecture, newItem } from './lecture.ts';
 import { parseLecture } from './parse.ts';
 import { splitNotes } from './private-notes.ts';
-import { studentsLesson } from './students/students-lesson.ts';
 import { readSlideText } from './slide-text.ts';
 import { writeLecture } from './write.ts';
+import { studentsLesson } from '../../stored/lessons/for-students.ts';
 
 const HEAD = '---\nlecture: 1\n---\n';
 const PNG =

@@ -30,18 +30,3 @@ const figurePanels = panels.filter((id): id is FigurePanel => OWN_PLACE.every((o
 export const pictures = ['network', 'sequence', 'argument', ...figurePanels] as const;
 
 export type Picture = (typeof pictures)[number];
-
-/** Earlier names of panels, which lessons, archives, class journals and saved presentations still contain. */
-const EARLIER_PANELS: ReadonlyMap<string, string> = new Map([
-  ['stage', 'network'],
-  ['places', 'certificates'],
-  ['slots', 'certificates'],
-  ['notebook', 'quorum-progress'],
-  ['progress', 'quorum-progress'],
-  ['heard', 'received'],
-  ['scope', 'signal'],
-  ['rules', 'algorithm'],
-  ['score', 'space-time'],
-]);
-
-export const currentPanelName = (name: string): string => EARLIER_PANELS.get(name) ?? name;

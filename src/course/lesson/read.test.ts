@@ -6,17 +6,17 @@ import { imageDefinition } from './files/image-data.ts';
 import type { Lesson } from './lesson.ts';
 import { limits } from './limits.ts';
 import { problemLine } from './problem.ts';
-import { readLesson } from './read.ts';
 import { withNodesRenamed } from './playback/rename-nodes.ts';
 import { plainProse, type Prose } from './rich-text.ts';
 import { meaningOf, writeIds } from './ids/write-ids.ts';
+import { restoreLessonFile } from '../../stored/lessons/restore-lesson.ts';
 
 const fixture = (name: string): Buffer => readFileSync(`e2e/fixtures/lessons/${name}`);
 const dataUrl = (padding: Buffer = Buffer.of()): string =>
   `data:image/png;base64,${Buffer.concat([fixture('quorum.png'), padding]).toString('base64')}`;
 
 async function lessonOf(text: string): Promise<Lesson> {
-  const parsed = await readLesson(text);
+  const parsed = await restoreLessonFile(text);
   if (!parsed.ok) throw new Error(parsed.problems.map((problem) => problemLine('f', problem)).join('\n'));
   return parsed.lesson;
 }
@@ -39,7 +39,7 @@ describe('damaged text', { tags: 'slow' }, () => {
     'heal S1 - S2',
     'write "a b" to S1',
     'partition S1 | S2 S3',
-    'tell S1 X?',
+    'submit X? to S1',
   );
   const stop = fc
     .tuple(sentence, fc.array(action, { minLength: 1, maxLength: 3 }))
@@ -134,7 +134,7 @@ describe('damaged text', { tags: 'slow' }, () => {
           (all, [at, piece]) => all.slice(0, at % all.length) + piece + all.slice(at % all.length),
           clean,
         );
-        const parsed = await readLesson(text);
+        const parsed = await restoreLessonFile(text);
         expect(parsed.ok || parsed.problems.length > 0).toBe(true);
         for (const { line, message } of parsed.ok ? [] : parsed.problems) {
           expect(message).not.toContain('cannot be read');
@@ -189,7 +189,7 @@ describe('damaged text', { tags: 'slow' }, () => {
     '![a](my image.png)',
     '| a | b | |---|---|',
   ])('keeps %j as text, with a warning', async (body) => {
-    expect(await readLesson(`## Step\n${body}`)).toMatchObject({ ok: true, notices: [{ line: 2 }] });
+    expect(await restoreLessonFile(`## Step\n${body}`)).toMatchObject({ ok: true, notices: [{ line: 2 }] });
     expect(plainProse(await proseOf(body))).toBe(body);
   });
 
@@ -217,7 +217,7 @@ describe('Markdown', () => {
     'a <=> b',
   ])('keeps %j as text, without a warning', async (text) => {
     expect(await proseOf(text)).toMatchObject([{ text: [{ kind: 'text', text }] }]);
-    expect((await readLesson(`## Step\n${text}`)).notices).toEqual([]);
+    expect((await restoreLessonFile(`## Step\n${text}`)).notices).toEqual([]);
   });
 
   it.each([
@@ -268,6 +268,6 @@ describe('Markdown', () => {
   });
 
   it('refuses to add ids where they would become part of an action', async () => {
-    expect(await writeIds('## A\nS1 fails. => tell S1 x', lessonOf)).toMatchObject({ ok: false });
+    expect(await writeIds('## A\nS1 fails. => submit x to S1', lessonOf)).toMatchObject({ ok: false });
   });
 });

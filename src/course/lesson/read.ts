@@ -1,7 +1,6 @@
 /** Reads and checks the text of a lesson with the protocols that it names. Shared by the editor and the command line. */
 import type { Protocol } from '../../engine/protocol.ts';
 import { protocolCalled, protocols } from '../../protocols/index.ts';
-import { parseAsReleased } from '../../stored/lessons/earlier-reading.ts';
 import type { Lesson } from './lesson.ts';
 import { onBudget, withinBudget } from './limits.ts';
 import type { ParseOptions } from './parser/frontmatter.ts';
@@ -11,22 +10,28 @@ import { checkFigures } from './checks/check-figures.ts';
 import { checkTask } from './checks/check-task.ts';
 import { checkChallenges } from './checks/check-challenges.ts';
 
-interface ReadOptions extends Pick<ParseOptions, 'teaches' | 'keepsSource'> {
-  /** The lesson is known to be written for this release. */
-  readonly isCurrent?: boolean;
+export type ReadOptions = Omit<ParseOptions, 'protocols' | 'loaded'>;
+
+interface LessonParser {
+  /** The lesson's protocol, and that of its second run. */
+  readonly loaded: readonly (Protocol | undefined)[];
+  readonly parse: (text: string) => Parsed;
 }
 
-/** Loads the protocols that a lesson names, and parses it. */
-export async function readLesson(text: string, { isCurrent, ...options }: ReadOptions = {}): Promise<Parsed> {
+/** Loads the protocols that a lesson names. */
+export async function parserFor(text: string, options: ReadOptions): Promise<LessonParser> {
   const known = { protocols: Object.keys(protocols), ...options };
   const loaded = await Promise.all(protocolsNamedIn(text, known).map((id) => protocolCalled(id)));
-  const [protocol, beside] = loaded;
-  const parse = (markdown: string): Parsed =>
-    parseLesson(markdown, { ...known, loaded: loaded.filter((one) => one !== undefined) });
-  return isCurrent || !protocol
-    ? parse(text)
-    : parseAsReleased(text, parse, (lesson) => checkLesson(lesson, protocol, beside).problems);
+  return {
+    loaded,
+    parse: (markdown) =>
+      parseLesson(markdown, { ...known, loaded: loaded.filter((one) => one !== undefined) }),
+  };
 }
+
+/** Parses a lesson that is written in today's language. A user's file goes through `restoreLessonFile` instead. */
+export const readLesson = async (text: string, options: ReadOptions = {}): Promise<Parsed> =>
+  (await parserFor(text, options)).parse(text);
 
 /** Runs a lesson within the limit on events, and checks its claims, figures, challenges and task. */
 export function checkLesson(

@@ -120,8 +120,6 @@ export interface MessageDisplay {
 /** One line of the inspector. */
 export interface Field {
   readonly name: string;
-  /** Other names under which claims find it. */
-  readonly aliases?: readonly string[];
   readonly value: string;
   /** Survives a crash. */
   readonly durable: boolean;

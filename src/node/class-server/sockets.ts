@@ -17,6 +17,7 @@ import type { RedisBackend } from './redis-store.ts';
 import { hashOf, RequestRefusal, Rooms } from './rooms.ts';
 import type { RoomStore } from './store.ts';
 import { RateLimiterMemory } from 'rate-limiter-flexible';
+import { withCurrentPanels } from '../../stored/ids/panels.ts';
 
 /**
  * Rate limits, which each server counts in its own memory. Returns a function that counts one use and says whether it
@@ -161,7 +162,9 @@ export function serveRooms(
       const mismatch = incompatibility(socket.handshake.auth.version);
       if (mismatch !== undefined) throw new RequestRefusal('version', mismatch);
       if (!Object.hasOwn(requestSchemas, name)) throw new RequestRefusal('invalid', 'Unknown request.');
-      const { success, output, issues } = v.safeParse(requestSchemas[name], data, { abortEarly: true });
+      const { success, output, issues } = v.safeParse(requestSchemas[name], withCurrentPanels(data), {
+        abortEarly: true,
+      });
       if (!success)
         throw new RequestRefusal(
           'invalid',

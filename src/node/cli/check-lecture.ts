@@ -23,13 +23,14 @@ import { findEditedStep, findProblem, findStep, type LessonLibrary } from '../..
 import { assertDemoId } from '../../course/lesson/course/demo.ts';
 import { DEMO_PREFIX } from '../../course/lesson/ids/id.ts';
 import { inOrder, type Problem, problemAt } from '../../course/lesson/problem.ts';
-import { checkLesson, readLesson } from '../../course/lesson/read.ts';
+import { checkLesson } from '../../course/lesson/read.ts';
 import { protocolCalled } from '../../protocols/index.ts';
 import { checkDecks } from './check-decks.ts';
 import { EXIT } from './command.ts';
 import { type DeckFile, type DeckOpener, decksAmong } from './deck-file.ts';
 import { UNRECORDED } from '../../stored/editions/releases.ts';
 import { restoreLecture } from '../../stored/lectures/restore-lecture.ts';
+import { restoreLessonFile } from '../../stored/lessons/restore-lesson.ts';
 
 /** The lessons that a lecture may use, by id. Each is read only if it is needed. */
 export type KnownLessons = ReadonlyMap<string, () => LessonOutline>;
@@ -48,7 +49,7 @@ export interface CheckedLecture {
 
 async function embeddedLesson(name: string, markdown: string): Promise<LessonOutline> {
   const failure = ({ line, message }: Problem): Error => new Error(`in line ${line} of ${name}: ${message}`);
-  const parsed = await readLesson(markdown);
+  const parsed = await restoreLessonFile(markdown);
   if (!parsed.ok) throw failure(parsed.problems[0]!);
   const { lesson } = parsed;
   const beside = lesson.beside && (await protocolCalled(lesson.beside.protocol));

@@ -12,6 +12,7 @@ import type { Lesson } from '../../course/lesson/lesson.ts';
 import { type Arguments, EXIT } from './command.ts';
 import type { KnownLessons } from './check-lecture.ts';
 import { printResult, type Totals } from './totals.ts';
+import { restoreLessonFile } from '../../stored/lessons/restore-lesson.ts';
 
 /** The built-in course, which exists only in a checkout. */
 export interface Course {
@@ -38,10 +39,10 @@ export async function checkLessonFile(
   if (opened.warning !== undefined) console.log(`${opened.warning}   (only a warning)`);
   const { text } = opened;
   const isBundled = course !== undefined && name.startsWith(`${course.folder}/`);
-  const parsed = await readLesson(text, {
-    ...(course && { teaches: course.syllabusIds }),
-    isCurrent: isBundled,
-  });
+  const parsed = await (isBundled ? readLesson : restoreLessonFile)(
+    text,
+    course && { teaches: course.syllabusIds },
+  );
   for (const warning of [...parsed.notices, ...parsed.warnings])
     console.log(`${problemLine(name, warning)}   (only a warning)`);
   if (!parsed.ok) {

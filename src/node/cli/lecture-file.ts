@@ -18,7 +18,6 @@ import { unattachedImages } from '../../course/lesson/files/image-data.ts';
 import { type CheckedImage, imageFromBytes } from '../../course/lesson/files/image.ts';
 import { textEnclosed } from '../../playback/links/embedded-source.ts';
 import { problemLine } from '../../course/lesson/problem.ts';
-import { readLesson } from '../../course/lesson/read.ts';
 import { checkLecture } from './check-lecture.ts';
 import { type Course, pack } from './check-lesson.ts';
 import { printResult, type Totals } from './totals.ts';
@@ -28,6 +27,7 @@ import { embedImages, fileOnDisk, holdsLesson, openLesson } from './lesson-file.
 import { outlineOf } from '../../stored/editions/step-outline.ts';
 import { builtInLessons } from './package-files.ts';
 import { isLessonFile, projectFilesAround } from './project/sources.ts';
+import { restoreLessonFile } from '../../stored/lessons/restore-lesson.ts';
 
 export interface LectureSource {
   /** The path for messages. Within an archive, it continues that of the archive. */
@@ -118,7 +118,7 @@ async function checkLectureSource(
   const known = new Map(course?.lessons() ?? builtInLessons());
   for (const file of projectFilesAround(dirname(name)).filter(isLessonFile)) {
     const opened = await openLesson(file);
-    const parsed = opened.ok ? await readLesson(opened.text) : undefined;
+    const parsed = opened.ok ? await restoreLessonFile(opened.text) : undefined;
     if (parsed?.ok) known.set(parsed.lesson.id, () => outlineOf(parsed.lesson));
   }
   for (const lesson of totals.lessons) known.set(lesson.id, () => outlineOf(lesson));

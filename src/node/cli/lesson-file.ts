@@ -9,8 +9,8 @@ import { type LessonFile, readLessonFile, startsLikeLesson } from '../../course/
 import { filePathOf, imageDefinition, unattachedImages } from '../../course/lesson/files/image-data.ts';
 import { type CheckedImage, imageFromBytes, oversizedImage } from '../../course/lesson/files/image.ts';
 import { limits } from '../../course/lesson/limits.ts';
-import { readLesson } from '../../course/lesson/read.ts';
 import { writeIds } from '../../course/lesson/ids/write-ids.ts';
+import { restoreLessonFile } from '../../stored/lessons/restore-lesson.ts';
 
 /** The text of the lesson in a file, with its images embedded. */
 export async function openLesson(file: string): Promise<Decoded> {
@@ -24,7 +24,7 @@ export async function holdsLesson(file: string): Promise<boolean> {
   if (!read?.ok) return false;
   if (startsLikeLesson(read.text)) return true;
   // The log of a failed Go build has a heading and text too.
-  const parsed = await readLesson(read.text);
+  const parsed = await restoreLessonFile(read.text);
   return parsed.ok && parsed.lesson.steps.some(({ blocks }) => blocks.some(({ kind }) => kind !== 'prose'));
 }
 
@@ -37,7 +37,7 @@ export async function addIdsToFile(file: string): Promise<string | undefined> {
   if (read.warning !== undefined) return 'Save the file as UTF-8 before adding ids.';
   const result = await writeIds(read.text, async (text) => {
     const whole = embedImages(text, file);
-    const parsed = whole.ok ? await readLesson(whole.text) : undefined;
+    const parsed = whole.ok ? await restoreLessonFile(whole.text) : undefined;
     return parsed?.ok ? parsed.lesson : undefined;
   });
   if (!result.ok) return result.why;

@@ -38,7 +38,7 @@ const read = (
   body: string,
   front = '',
 ): Promise<{ lesson?: Lesson; problems?: readonly { message: string }[] }> =>
-  readLesson(`---\nprotocol: raft\n${front}---\n\n## Step\n\n${body}\n`, { isCurrent: true });
+  readLesson(`---\nprotocol: raft\n${front}---\n\n## Step\n\n${body}\n`);
 async function play(body: string, front = '') {
   const player = open((await read(body, front)).lesson!);
   player.replayStop();

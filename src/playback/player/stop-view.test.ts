@@ -115,7 +115,7 @@ Next step.
 describe('the main picture', () => {
   const main = (lesson: Lesson, position?: Partial<StopPlace>, screen?: StopScreen) =>
     views(lesson, position, screen).map(({ mainPanels }) => mainPanels.join());
-  const asking = (text: string, claims: readonly string[], lang?: string, show = 'show=stage,logs') =>
+  const asking = (text: string, claims: readonly string[], lang?: string, show = 'show=network,logs') =>
     lessonOf(`## One {#one ${show}}\n\nGo.\n=> elect S1\n\n${question(text, claims)}\n=> settle\n`, lang);
 
   it('follows an English question, but not during the events that lead up to it', () => {
@@ -145,12 +145,12 @@ describe('the main picture', () => {
   });
 
   it('is what the question, else the stop, else the step names', () => {
-    const lesson = lessonOf(`## One {show=stage,logs,machine,messages focus=machine}
+    const lesson = lessonOf(`## One {show=network,logs,machine,messages focus=machine}
 
 An entry.
 => elect S1
 
-Another entry. {focus=stage}
+Another entry. {focus=network}
 => settle
 
 Third. {focus=logs}

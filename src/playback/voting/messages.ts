@@ -1,7 +1,7 @@
 /** The requests to the class server and its replies. Every request is acknowledged. */
 import * as v from 'valibot';
 import type { Panel } from '../../course/lesson/lesson.ts';
-import { currentPanelName, panels, pictures } from '../../course/lesson/picture.ts';
+import { panels, pictures } from '../../course/lesson/picture.ts';
 import { QUORUM_DIAGRAM } from '../../course/lesson/quorum-diagram.ts';
 import { MAX_SECRET_LENGTH } from '../links/class-addresses.ts';
 import { between, short, upTo } from '../player/validation.ts';
@@ -25,7 +25,7 @@ export const roomCode = v.pipe(v.string(), v.regex(new RegExp(`^[${CODE_LETTERS}
 export const token = v.pipe(v.string(), v.regex(/^[\da-f]{24}$/));
 const pollId = v.pipe(v.string(), v.regex(/^[\da-z]{1,24}$/));
 export const panel = v.union([
-  v.pipe(v.string(), v.transform(currentPanelName), v.picklist(panels)),
+  v.picklist(panels),
   v.custom<Panel>((name) => typeof name === 'string' && QUORUM_DIAGRAM.test(name)),
 ]);
 const round = v.picklist([0, 1]);
@@ -98,7 +98,7 @@ const screen = v.strictObject({
       title: v.optional(short(300)),
       trace: short(MAX_TRACE_LENGTH),
       show: list(panel, 20),
-      focus: v.optional(v.pipe(v.string(), v.transform(currentPanelName), v.picklist(pictures))),
+      focus: v.optional(v.picklist(pictures)),
       /** The moment at which the step began, and whether a question is open. */
       since: v.optional(upTo(1e6)),
       hidesHints: v.optional(v.boolean()),

@@ -119,7 +119,7 @@ export const broadcast = defineProtocol({
       title: 'Four nodes',
       says: 'N1 broadcasts a value. Drop messages or crash N1, and see which nodes still receive it.',
       nodes: { node: 4 },
-      script: ['tell N1 meet'],
+      script: ['submit meet to N1'],
     },
     { id: 'two', title: 'Two nodes', says: 'One sender and one receiver.', nodes: { node: 2 } },
   ],

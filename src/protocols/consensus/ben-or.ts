@@ -130,17 +130,12 @@ export const benOr = defineProtocol({
       'P3 proposes 1',
       (node) => (node as BenOrNode).state.proposed,
     ),
-    claim<{ text: string }>(
-      'preferences are {text}',
-      'preferences are 0 1 1',
-      ({ world }, { text }) => {
-        const now = processesOf(world)
-          .map(({ state: { says } }) => says)
-          .join(' ');
-        return unless(now === text.trim(), `they are ${now}`);
-      },
-      ['they say {text}'],
-    ),
+    claim<{ text: string }>('preferences are {text}', 'preferences are 0 1 1', ({ world }, { text }) => {
+      const now = processesOf(world)
+        .map(({ state: { says } }) => says)
+        .join(' ');
+      return unless(now === text.trim(), `they are ${now}`);
+    }),
     claim('configuration is bivalent', 'configuration is bivalent', ({ world }) =>
       unless(valency(world)?.reachable.length === 2, 'it is not known to be bivalent'),
     ),

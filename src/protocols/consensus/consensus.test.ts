@@ -50,7 +50,7 @@ describe('claims', () => {
     ['P1 proposed nothing', 'P1 proposed 10'],
     ['P2 received 10 from P1', 'P2 received nothing from P1'],
     ['P1 knows 0 10', 'P1 knows 10'],
-    ['99 was proposed by somebody', 'no process proposed 99'],
+    ['99 was proposed by some process', 'no process proposed 99'],
     ['99 was proposed by a correct process', 'no process proposed 99'],
     ['every correct process proposed 10', 'P2 proposes 0'],
     ['round of P1 is 1', 'round of P1 is 0'],
@@ -102,7 +102,7 @@ describe('commands', () => {
   });
   it.each([
     ['next round', 'no round is in progress: use "rounds begin" first', {}],
-    ['P3 tells everyone', 'P3 rejects the command: it has proposed nothing yet', {}],
+    ['P3 broadcasts', 'P3 rejects the command: it has proposed nothing yet', {}],
     ['P1 decides 10', 'P1 rejects the command: it is running FloodSet', flood],
   ])('"%s" cannot be done: %s', (text, why, options) => {
     const run = startRun(consensus, setupOf(consensus, { nodes: fiveServers, options }));
@@ -221,7 +221,7 @@ describe('reset', () => {
       consensus,
       setupOf(consensus, { nodes: three, options: { ...flood, f: 0 }, held: true }),
     );
-    playLines(run, ['next round', 'crash P1', 'begin again', '? messages in all are 0']);
+    playLines(run, ['next round', 'crash P1', 'reset', '? messages in all are 0']);
     playLines(run, ['? P1 proposed 10']);
     expect(latest(run).history).toMatchObject({ crashed: [] });
   });
@@ -231,7 +231,7 @@ describe('termination', () => {
   it('is not required of a restarted process', () => {
     const undecided = (...lines: readonly string[]) => {
       const run = startRun(consensus, setupOf(consensus, { nodes: three, held: true }));
-      playLines(run, [...lines, 'P1 gives up']);
+      playLines(run, [...lines, 'P1 halts']);
       return latest(run).broken.map(({ property }) => property);
     };
     expect(undecided()).toEqual(['TERM']);

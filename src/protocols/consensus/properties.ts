@@ -129,7 +129,7 @@ export const properties: Readonly<Record<string, Property<ConsensusHistory>>> = 
   AGREE: agree,
   VALID: valid,
   UNANIMITY: unanimity,
-  ONCE: { ...once, aliases: ['Finality'] },
+  ONCE: once,
   TERM: term,
 };
 

@@ -25,7 +25,7 @@ export const scenarios: readonly Scenario[] = [
     settled: ['inputs', 'rule'],
     options: { inputs: '10 0 5 7 3' },
     held: true,
-    script: ['P1 tells everyone', 'P1 decides 10', 'crash P1 after reaching P2', 'settle', 'P2 decides 10'],
+    script: ['P1 broadcasts', 'P1 decides 10', 'crash P1 after reaching P2', 'settle', 'P2 decides 10'],
   },
   {
     id: 'one-round',

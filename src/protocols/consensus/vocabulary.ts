@@ -92,7 +92,6 @@ export const claims: readonly ClaimSpec[] = [
     '10 was proposed by some process',
     ({ world }, { word }) =>
       unless(whoProposed(named(world, 'all'), word).length > 0, `no process proposed ${word}`),
-    ['{word} was proposed by somebody'],
   ),
   claim<{ word: string }>(
     '{word} was proposed by a correct process',
@@ -180,17 +179,13 @@ export const verbs: readonly VerbSpec[] = [
     (driver, { nodes, word }) =>
       named(driver.world, nodes).forEach(({ id }) => ask(driver, id, `decide ${word}`)),
   ),
-  verb<OnNodes>(
-    '{nodes} halts|halt',
-    'They halt, whether or not they have decided.',
-    (driver, { nodes }) => named(driver.world, nodes).forEach(({ id }) => ask(driver, id, 'halt')),
-    ['{nodes} gives|give up'],
+  verb<OnNodes>('{nodes} halts|halt', 'They halt, whether or not they have decided.', (driver, { nodes }) =>
+    named(driver.world, nodes).forEach(({ id }) => ask(driver, id, 'halt')),
   ),
   verb<OnNodes>(
     '{nodes} broadcasts|broadcast',
     'They send their proposals to all others; the messages stay in flight.',
     (driver, { nodes }) => named(driver.world, nodes).forEach(({ id }) => ask(driver, id, 'send')),
-    ['{nodes} tells|tell everyone'],
   ),
   verb<{ node: NodeId; nodes: unknown }>(
     '{node} sends to {nodes}',
@@ -199,7 +194,6 @@ export const verbs: readonly VerbSpec[] = [
       named(driver.world, nodes)
         .filter(({ id }) => id !== node)
         .forEach(({ id }) => ask(driver, node, 'send', id)),
-    ['{node} tells {nodes}'],
   ),
   crashAfterReaching,
   verb('rounds begin', 'All running processes start FloodSet.', (driver) =>
@@ -209,7 +203,6 @@ export const verbs: readonly VerbSpec[] = [
     'inputs become {text}',
     'Restarts every process with these inputs; ? means none. Earlier violations stay recorded.',
     (driver, { text }) => resetInputs(driver, text.split(/[\s,]+/)),
-    ['new board {text}'],
   ),
   verb('next round', 'Delivers the messages in flight and ends the round.', nextRound),
 ];

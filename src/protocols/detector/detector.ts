@@ -147,7 +147,6 @@ export const detector = defineProtocol({
       'TRUST',
       {
         name: 'Suspicions are withdrawn',
-        aliases: ['Who speaks is trusted'],
         cite,
         says: 'A process is not suspected just after its heartbeat arrives.',
       },

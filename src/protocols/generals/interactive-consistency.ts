@@ -95,7 +95,6 @@ export const interactiveConsistency: Readonly<Record<string, Property<GeneralsHi
     'IC2',
     {
       name: 'IC2 validity',
-      aliases: ['IC2 obedience'],
       cite: 'BGP §1, IC2',
       says: 'If the commander is loyal, every loyal lieutenant obeys the order it sent.',
       open: (world, history) =>

@@ -50,7 +50,6 @@ export const properties: Readonly<Record<string, Property<GeneralsHistory>>> = {
     'RELAY',
     {
       name: 'Correct relaying',
-      aliases: ['Faithful lieutenants'],
       cite: 'BGP §3, OM(m)(2)',
       says: 'A loyal lieutenant relays exactly the value that it received.',
     },
@@ -71,7 +70,6 @@ export const properties: Readonly<Record<string, Property<GeneralsHistory>>> = {
     'TREE',
     {
       name: 'Absence detection',
-      aliases: ['No holes'],
       cite: 'BGP §3, A3',
       says: 'After each round, a loyal lieutenant has a value or a detected absence for every path.',
     },

@@ -66,7 +66,7 @@ describe('Lemma 1', () => {
 
   it('does not apply to a tampered message', () => {
     const run = start(generals, { n: 4, held: true });
-    play(generals, run, 'begin', 'next round', 'tamper L2 -> L1 EAT', 'finish', '? L1 heard EAT from L2');
+    play(generals, run, 'begin', 'next round', 'tamper L2 -> L1 EAT', 'finish', '? L1 received EAT from L2');
     expect(broken(run)).toEqual([]);
     expect((latest(run).history as GeneralsHistory).unreliableSenders).toEqual(['L2']);
   });
@@ -319,7 +319,7 @@ describe('reset', () => {
   it.each([generals, signed])('clears crashes and keeps traitors ($title)', (protocol) => {
     const run = start(protocol, { n: 4, held: true });
     play(protocol, run, 'L3 turns traitor and is silent', 'order EAT', 'begin', 'crash L1', 'next round');
-    play(protocol, run, 'restart L1', 'L2 turns traitor', 'L2 is loyal again', 'begin again');
+    play(protocol, run, 'restart L1', 'L2 turns traitor', 'L2 is loyal again', 'reset');
     const { faulty, unreliableSenders, sent, signed: seals } = latest(run).history as GeneralsHistory;
     expect([faulty, unreliableSenders, sent, seals]).toEqual([['L3'], [], [], []]);
     expect(latest(run).world.nodes.map(({ state }) => (state as Decider).hasMissedRounds)).toEqual(
@@ -342,7 +342,7 @@ describe('a general that turns traitor mid-run', () => {
     const run = start(generals, { n: 4, held: true });
     play(generals, run, 'begin', 'L3 turns traitor and says RETREAT', 'next round', 'L3 is loyal again');
     expect((latest(run).history as GeneralsHistory).faulty).toEqual(['L3']);
-    play(generals, run, 'finish', '? the loyal decide ATTACK', '? L1 heard RETREAT from L3');
+    play(generals, run, 'finish', '? the loyal decide ATTACK', '? L1 received RETREAT from L3');
     expect(broken(run)).toEqual([]);
   });
 
@@ -434,7 +434,7 @@ describe('signatures shared by traitors', () => {
       'next round',
       'settle',
     );
-    play(signed, run, '? L3 heard RETREAT from L2');
+    play(signed, run, '? L3 received RETREAT from L2');
     expect(() => play(signed, run, 'forge RETREAT via L2 by L3 to L1')).toThrow(
       /C is loyal and never signed/,
     );
@@ -445,7 +445,7 @@ describe('a chain with more signatures than rounds', () => {
   it('is rejected', () => {
     const run = start(signed, { n: 4, options: { m: 0 }, held: true });
     play(signed, run, 'C turns traitor', 'L1 turns traitor', 'begin', 'forge EAT by L1 to L2', 'settle');
-    play(signed, run, '? L2 threw away what L1 brought', 'finish', '? L2 holds ATTACK', '? the loyal agree');
+    play(signed, run, '? L2 discarded a message from L1', 'finish', '? L2 holds ATTACK', '? the loyal agree');
     expect(broken(run)).toEqual([]);
   });
 });

@@ -115,9 +115,7 @@ export const sharedClaims = (findAttack: (world: World) => WorstCase): readonly 
     return unless(round === number, `it is round ${round}`);
   }),
 
-  claim('{node} discarded a message from {node}', 'L1 discarded a message from L2', hasNoted('refused'), [
-    '{node} threw away what {node} brought',
-  ]),
+  claim('{node} discarded a message from {node}', 'L1 discarded a message from L2', hasNoted('refused')),
 
   claim<{ number: number }>('{number} messages were sent', '9 messages were sent', (context, { number }) => {
     const count = past(context).sent.reduce((sum, some) => sum + some, 0);
@@ -139,7 +137,6 @@ export const sharedClaims = (findAttack: (world: World) => WorstCase): readonly 
       const { breaks, says } = findAttack(withByzantine(world, namesOf(world, nodes)));
       return unless(!breaks, says);
     },
-    ['no lie of {nodes} breaks anything'],
   ),
   claim<{ nodes: unknown; word: string }>(
     'some strategy of {nodes} violates {word}',
@@ -154,7 +151,6 @@ export const sharedClaims = (findAttack: (world: World) => WorstCase): readonly 
         breaks ? `it violates ${promise}` : says,
       );
     },
-    ['some lie of {nodes} breaks {word}'],
   ),
 ];
 

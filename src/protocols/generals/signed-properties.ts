@@ -24,7 +24,6 @@ export const signedProperties: Readonly<Record<string, Property<GeneralsHistory>
     'SM-SAME',
     {
       name: 'Equal order sets',
-      aliases: ['The same orders'],
       cite: 'BGP §4, Theorem 2',
       says: 'After the last round, all loyal lieutenants have the same set V.',
     },
@@ -46,7 +45,6 @@ export const signedProperties: Readonly<Record<string, Property<GeneralsHistory>
     'SM-ONLY',
     {
       name: 'Order authenticity',
-      aliases: ['The commander’s order only'],
       cite: 'BGP §4, Theorem 2',
       says: 'If the commander is loyal, V contains no order but the one it sent.',
     },
@@ -66,7 +64,6 @@ export const signedProperties: Readonly<Record<string, Property<GeneralsHistory>
     'NOFORGE',
     {
       name: 'Unforgeability',
-      aliases: ['Seals tell the truth'],
       cite: 'BGP §4, A4',
       says: 'A loyal general’s signature is accepted only on a message that it signed.',
     },

@@ -192,19 +192,13 @@ export const groups = defineProtocol({
       'members of P1 are P1 P2',
       ({ state }) => state.view.members,
     ),
-    valueClaim(members, 'history of {nodes} is {text}', 'history of P1 P2 is 1 M 2', logEntries('value'), [
-      '{nodes} remembers|remember {text}',
-    ]),
-    claim<{ nodes: unknown }>(
-      '{nodes} is|are blocked',
-      'P4 P5 are blocked',
-      ({ world }, { nodes }) =>
-        each(
-          members.named(world, nodes),
-          ({ state }) => state.closed,
-          ({ id, state }) => `${id} is active in ${viewInWords(state)}`,
-        ),
-      ['{nodes} waits|wait'],
+    valueClaim(members, 'history of {nodes} is {text}', 'history of P1 P2 is 1 M 2', logEntries('value')),
+    claim<{ nodes: unknown }>('{nodes} is|are blocked', 'P4 P5 are blocked', ({ world }, { nodes }) =>
+      each(
+        members.named(world, nodes),
+        ({ state }) => state.closed,
+        ({ id, state }) => `${id} is active in ${viewInWords(state)}`,
+      ),
     ),
     messagesSent,
   ],
@@ -213,7 +207,6 @@ export const groups = defineProtocol({
       '{node} multicasts {text}',
       'It multicasts this to its view; the messages stay in flight.',
       (driver, { node, text }) => driver.perform({ kind: 'command', node, command: text.trim() }),
-      ['{node} says {text}'],
     ),
     verb<{ nodes: unknown; nodes2: unknown }>(
       '{nodes} suspects|suspect {nodes}',

@@ -85,7 +85,6 @@ export const properties: Readonly<Record<string, Property<GroupHistory>>> = {
     'SENDVIEW',
     {
       name: 'Sending view delivery',
-      aliases: ['Heard where it was said'],
       cite,
       says: 'A multicast is delivered only in the view in which it was sent.',
     },
@@ -103,7 +102,6 @@ export const properties: Readonly<Record<string, Property<GroupHistory>>> = {
     'PRIMARY',
     {
       name: 'Primary partition',
-      aliases: ['One group'],
       cite,
       says: 'The installed views form one sequence: each number is used once, and consecutive views share a member.',
     },
@@ -130,7 +128,6 @@ export const properties: Readonly<Record<string, Property<GroupHistory>>> = {
     'TOTAL',
     {
       name: 'Total order',
-      aliases: ['One order'],
       cite,
       says: 'Members deliver multicasts in the same order.',
       open: ({ setup }) => (setup.options.order === 'total' ? undefined : 'not required'),

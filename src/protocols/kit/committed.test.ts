@@ -12,7 +12,7 @@ import { type CommitHistory, committedRow } from './committed.ts';
 
 const start = (protocol: Protocol): Run =>
   startRun(protocol, setupOf(protocol, { nodes: { server: 4, client: 1 }, held: true }));
-const REQUEST = ['tell C1 X=1', 'S1 hears ClientRequest from C1'];
+const REQUEST = ['submit X=1 to C1', 'S1 hears ClientRequest from C1'];
 
 function firstCellAfter(run: Run, ...lines: string[]): DecidedCell | undefined {
   playLines(run, lines);

@@ -7,11 +7,9 @@ export const field = (
   value: string | number | null,
   durable: boolean,
   says: string,
-  aliases?: readonly string[],
 ): Field => ({
   name,
   value: value === null || value === '' ? '—' : String(value),
   durable,
   says,
-  ...(aliases && { aliases }),
 });

@@ -77,9 +77,7 @@ function defaultViewModel({
 /** The claim `FIELD of NODE is TEXT`, which compares with the value in the inspector. */
 const claimOf = (name: string, says: string, viewModel: ViewModel): ClaimSpec =>
   claim<{ node: string; text: string }>(`${name} of {node} is {text}`, says, ({ world }, { node, text }) => {
-    const found = viewModel
-      .fields(nodeOf(world, node), world)
-      .find((one) => one.name === name || one.aliases?.includes(name));
+    const found = viewModel.fields(nodeOf(world, node), world).find((one) => one.name === name);
     return unless(found?.value === text, found ? `it is ${found.value}` : `${node} has none`);
   });
 

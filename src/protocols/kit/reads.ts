@@ -43,7 +43,6 @@ export const noStaleReads = <H extends { readonly clients: ClientHistory }>(
     id,
     {
       name: 'No stale reads',
-      aliases: ['Reads see the latest'],
       cite,
       says: 'A read reflects every write that was acknowledged or read before it began.',
       open(_, { clients }) {

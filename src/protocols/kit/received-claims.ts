@@ -27,7 +27,6 @@ export function receivedClaims(
           `${receipt.node} received ${listInWords(values) || 'nothing'} from ${receipt.node2}`,
         );
       },
-      [`{node} heard ${what} ${source}`],
     ),
   );
 }

@@ -31,17 +31,9 @@ export const clientClaims: readonly ClaimSpec[] = [
     'reply to {node} is {text}',
     'reply to C1 is X=3',
     ({ state }) => state.answers.at(-1)?.response,
-    ['answer to {node} is {text}'],
   ),
-  claim<{ node: NodeId }>(
-    '{node} waits for a reply',
-    'C1 waits for a reply',
-    ({ world }, { node }) =>
-      unless(
-        (nodeOf(world, node).state as ClientState).pending !== null,
-        `${node} has no outstanding request`,
-      ),
-    ['{node} waits for an answer'],
+  claim<{ node: NodeId }>('{node} waits for a reply', 'C1 waits for a reply', ({ world }, { node }) =>
+    unless((nodeOf(world, node).state as ClientState).pending !== null, `${node} has no outstanding request`),
   ),
 ];
 

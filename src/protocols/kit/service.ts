@@ -177,12 +177,12 @@ export const nameOf = (request: ServiceRequest): string =>
 /** A property that is checked whenever a correct server changes. */
 const ofServers = (
   id: string,
-  [name, ...aliases]: readonly [string, ...string[]],
+  name: string,
   cite: string,
   says: string,
   judge: (change: Change<Node<ServiceState>>, event: RunEvent, is: ServiceHistory) => Finding | undefined,
 ): Property<ServiceHistory> =>
-  propertyOf<ServiceHistory>(id, { name, aliases, cite, says }, (event, is) => {
+  propertyOf<ServiceHistory>(id, { name, cite, says }, (event, is) => {
     const change = changedCorrectServer(event);
     return change && judge(change, event, is);
   });
@@ -191,7 +191,7 @@ const ofServers = (
 export const atMostOnce = (id: string, cite: string): Property<ServiceHistory> =>
   ofServers(
     id,
-    ['At-most-once execution', 'Done once'],
+    'At-most-once execution',
     cite,
     'A client’s request is executed at most once.',
     ({ was, is }, event) => {
@@ -243,7 +243,7 @@ function lostWrite(
 export const serviceProperties = (cite: string): Readonly<Record<string, Property<ServiceHistory>>> => ({
   AGREE: ofServers(
     'AGREE',
-    ['Agreement'],
+    'Agreement',
     cite,
     'Correct replicas execute the same request at each log position.',
     ({ is }, event, { requests }) => {
@@ -261,7 +261,7 @@ export const serviceProperties = (cite: string): Readonly<Record<string, Propert
   ),
   RESULT: ofServers(
     'RESULT',
-    ['State consistency', 'Same result'],
+    'State consistency',
     cite,
     'Correct replicas that have executed up to the same position have the same state.',
     ({ was, is }, _, { results }) => {
@@ -278,7 +278,7 @@ export const serviceProperties = (cite: string): Readonly<Record<string, Propert
   ONCE: atMostOnce('ONCE', cite),
   ASKED: ofServers(
     'ASKED',
-    ['Validity', 'Nothing made up'],
+    'Validity',
     cite,
     'Correct replicas execute only requests that a client sent.',
     ({ is }, event, history) => {
@@ -300,7 +300,6 @@ export const serviceProperties = (cite: string): Readonly<Record<string, Propert
     'TOLD',
     {
       name: 'Correct replies',
-      aliases: ['True answers'],
       cite,
       says: 'A reply that a client accepts is the result of executing its request, and an acknowledged write is executed before every later request.',
     },

@@ -134,23 +134,20 @@ export const properties: Readonly<Record<string, Property<PaxosHistory>>> = {
       }),
   ),
 
-  X4: {
-    aliases: ['One value a ballot'],
-    ...property(
-      'X4',
-      'One value per ballot',
-      `${PMS}, §2.2`,
-      'Only one value is accepted per slot and ballot.',
-      ({ is }, event, history) =>
-        firstOf(slotsVoted(event), (slot) => {
-          const ballots = (history.votes.at(slot) ?? []).map(({ ballot }) => ballot);
-          const twice = ballots.find((ballot, i) => ballots.indexOf(ballot) !== i);
-          return twice === undefined
-            ? undefined
-            : finding(`Ballot ${twice} has two values in slot ${slot}.`, [is.id], slot);
-        }),
-    ),
-  },
+  X4: property(
+    'X4',
+    'One value per ballot',
+    `${PMS}, §2.2`,
+    'Only one value is accepted per slot and ballot.',
+    ({ is }, event, history) =>
+      firstOf(slotsVoted(event), (slot) => {
+        const ballots = (history.votes.at(slot) ?? []).map(({ ballot }) => ballot);
+        const twice = ballots.find((ballot, i) => ballots.indexOf(ballot) !== i);
+        return twice === undefined
+          ? undefined
+          : finding(`Ballot ${twice} has two values in slot ${slot}.`, [is.id], slot);
+      }),
+  ),
 
   X5: {
     aliases: ['Promises are kept'],
@@ -178,54 +175,48 @@ export const properties: Readonly<Record<string, Property<PaxosHistory>>> = {
     ),
   },
 
-  P2c: {
-    aliases: ['Safe to propose'],
-    ...property(
-      'P2c',
-      'P2c',
-      `${PMS}, §2.2, P2c`,
-      'For every proposal, some majority has accepted no lower ballot in that slot, or the highest such ballot has the same value.',
-      ({ is }, event, _history, was) =>
-        firstOf(slotsNoted(event.fired, ['proposed']), (slot) => {
-          const cell = is.state.log.at(slot)!;
-          const votes = was.votes.at(slot) ?? [];
-          if (votes.length === 0 || isSafe(votes, cell, event.after)) return undefined;
-          const rivals = votes.filter(({ entry }) => !isSameValue(entry, cell.entry)).map(inWords);
-          return finding(
-            `${is.id} proposes ${inWords(cell)} for slot ${slot}, where ${listInWords(rivals)} may be chosen already.`,
-            [is.id],
-            slot,
-          );
-        }),
-    ),
-  },
+  P2c: property(
+    'P2c',
+    'P2c',
+    `${PMS}, §2.2, P2c`,
+    'For every proposal, some majority has accepted no lower ballot in that slot, or the highest such ballot has the same value.',
+    ({ is }, event, _history, was) =>
+      firstOf(slotsNoted(event.fired, ['proposed']), (slot) => {
+        const cell = is.state.log.at(slot)!;
+        const votes = was.votes.at(slot) ?? [];
+        if (votes.length === 0 || isSafe(votes, cell, event.after)) return undefined;
+        const rivals = votes.filter(({ entry }) => !isSameValue(entry, cell.entry)).map(inWords);
+        return finding(
+          `${is.id} proposes ${inWords(cell)} for slot ${slot}, where ${listInWords(rivals)} may be chosen already.`,
+          [is.id],
+          slot,
+        );
+      }),
+  ),
 
-  X7: {
-    aliases: ['One history'],
-    ...property(
-      'X7',
-      'State machine safety',
-      `${PMS}, §3`,
-      'All servers execute the same commands, in slot order.',
-      ({ was, is }, event, history) => {
-        let before = was.state.executed;
-        return firstOf(slotsNoted(event.fired, ['executed', 'repeated']), (slot) => {
-          const expected = ++before;
-          before = slot;
-          if (slot !== expected)
-            return finding(`${is.id} executes slot ${slot} before slot ${expected}.`, [is.id], slot);
-          const [mine, first] = [is.state.log.at(slot)!.entry, history.executed.at(slot)!];
-          return isSameValue(mine, first)
-            ? undefined
-            : finding(
-                `${is.id} executes ${mine.command} in slot ${slot}, where ${first.command} was executed before.`,
-                [is.id],
-                slot,
-              );
-        });
-      },
-    ),
-  },
+  X7: property(
+    'X7',
+    'State machine safety',
+    `${PMS}, §3`,
+    'All servers execute the same commands, in slot order.',
+    ({ was, is }, event, history) => {
+      let before = was.state.executed;
+      return firstOf(slotsNoted(event.fired, ['executed', 'repeated']), (slot) => {
+        const expected = ++before;
+        before = slot;
+        if (slot !== expected)
+          return finding(`${is.id} executes slot ${slot} before slot ${expected}.`, [is.id], slot);
+        const [mine, first] = [is.state.log.at(slot)!.entry, history.executed.at(slot)!];
+        return isSameValue(mine, first)
+          ? undefined
+          : finding(
+              `${is.id} executes ${mine.command} in slot ${slot}, where ${first.command} was executed before.`,
+              [is.id],
+              slot,
+            );
+      });
+    },
+  ),
 
   X8: atMostOnce('X8', 'Kirsch & Amir 2008, Paxos for System Builders: Last_Executed') as Property,
 

@@ -100,9 +100,7 @@ export const claims: readonly ClaimSpec[] = [
   ),
   valueClaim(servers, 'commit of {nodes} is {number}', 'commit of S1 is 3', logFact('committed')),
   claim('{node} refused {node}', 'S2 refused S1', hasNoted('refused')),
-  valueClaim(allNodes, 'replies to {node} are {number}', 'replies to C1 are 2', answersOf, [
-    'answers of {node} are {number}',
-  ]),
+  valueClaim(allNodes, 'replies to {node} are {number}', 'replies to C1 are 2', answersOf),
   messagesWere('Accept'),
 ];
 

@@ -271,27 +271,23 @@ export const properties: Readonly<Record<string, Property<PaxosHistory>>> = {
         : violation(`${node} proposes ${atBallot(because, at)}, but no quorum justifies that value.`, [node]),
   ),
 
-  X4: {
-    aliases: ['One value per number'],
-    ...onNote(
-      'X4',
-      'One value per ballot',
-      'PMS §2.2',
-      'Only one value is accepted in each ballot, except in a fast ballot.',
-      'accepted',
-      ({ at = 0, because = '' }, { after }, is) => {
-        if (at === fastBallot(after.setup.options)) return undefined;
-        const odd = ballotAt(is.ballots, at)!.records.find(({ votes }) => votes.some((v) => v !== because));
-        return (
-          odd && violation(`${because} and ${odd.votes[0]} were both accepted in ballot ${at}.`, [odd.node])
-        );
-      },
-    ),
-  },
+  X4: onNote(
+    'X4',
+    'One value per ballot',
+    'PMS §2.2',
+    'Only one value is accepted in each ballot, except in a fast ballot.',
+    'accepted',
+    ({ at = 0, because = '' }, { after }, is) => {
+      if (at === fastBallot(after.setup.options)) return undefined;
+      const odd = ballotAt(is.ballots, at)!.records.find(({ votes }) => votes.some((v) => v !== because));
+      return (
+        odd && violation(`${because} and ${odd.votes[0]} were both accepted in ballot ${at}.`, [odd.node])
+      );
+    },
+  ),
 
   X5: {
     name: 'Monotonicity',
-    aliases: ['Acceptors remember'],
     cite: 'PMS §2.2; §2.5: stable storage',
     says: 'np never decreases and is never below na, even across a crash.',
     judge({ before, after }) {
@@ -313,27 +309,24 @@ export const properties: Readonly<Record<string, Property<PaxosHistory>>> = {
     },
   },
 
-  X6: {
-    aliases: ['Safe at'],
-    ...onNote(
-      'X6',
-      'SafeAt',
-      SAFE,
-      'If v is accepted in ballot n, no other value is or can be chosen in a lower ballot.',
-      'accepted',
-      ({ node, at = 0, because = '' }, { after }, is) => {
-        for (const ballot of ballotsBelow(is.ballots, at)) {
-          const set = rivalQuorum(ballot, because, after);
-          if (set)
-            return violation(
-              `${node} accepted ${atBallot(because, at)}, and ${listInWords(set)} could still choose another value in ballot ${ballot.n}.`,
-              [node, ...set],
-            );
-        }
-        return undefined;
-      },
-    ),
-  },
+  X6: onNote(
+    'X6',
+    'SafeAt',
+    SAFE,
+    'If v is accepted in ballot n, no other value is or can be chosen in a lower ballot.',
+    'accepted',
+    ({ node, at = 0, because = '' }, { after }, is) => {
+      for (const ballot of ballotsBelow(is.ballots, at)) {
+        const set = rivalQuorum(ballot, because, after);
+        if (set)
+          return violation(
+            `${node} accepted ${atBallot(because, at)}, and ${listInWords(set)} could still choose another value in ballot ${ballot.n}.`,
+            [node, ...set],
+          );
+      }
+      return undefined;
+    },
+  ),
 
   X7: {
     name: 'Durability',
@@ -353,20 +346,17 @@ export const properties: Readonly<Record<string, Property<PaxosHistory>>> = {
     },
   },
 
-  Q: {
-    aliases: ['Quorums meet'],
-    ...onNote(
-      'Q',
-      'Quorum intersection',
-      'PMS §2.2; Flexible Paxos §3',
-      'Every phase 1 quorum intersects every phase 2 quorum.',
-      'ballot',
-      ({ node }, { after }) => {
-        const { size, phase1, phase2 } = quorumsIn(after);
-        return quorumsMeet({ size, phase1, phase2, fast: size })
-          ? undefined
-          : violation(`${phase1} of ${size} and ${phase2} of ${size} need not share an acceptor.`, [node]);
-      },
-    ),
-  },
+  Q: onNote(
+    'Q',
+    'Quorum intersection',
+    'PMS §2.2; Flexible Paxos §3',
+    'Every phase 1 quorum intersects every phase 2 quorum.',
+    'ballot',
+    ({ node }, { after }) => {
+      const { size, phase1, phase2 } = quorumsIn(after);
+      return quorumsMeet({ size, phase1, phase2, fast: size })
+        ? undefined
+        : violation(`${phase1} of ${size} and ${phase2} of ${size} need not share an acceptor.`, [node]);
+    },
+  ),
 };

@@ -18,6 +18,5 @@ export const logClaims: readonly ClaimSpec[] = Object.keys(logFields).map((name)
       const spellings = [text, text.replaceAll(/ nothing(?= ·|$)/g, ' null')];
       return unless(spellings.includes(value), `it is ${value}`);
     },
-    name === 'prePrepared' ? ['orders of {node} is {text}'] : [],
   ),
 );

@@ -29,13 +29,13 @@ it('says in words that a null request has taken the place of an executed one', (
   const run = startRun(pbft, setupOf(pbft, { nodes: { server: 4, client: 2 }, held: true }));
   playLines(run, [
     'switch off BSW-COMMIT',
-    'tell C1 X=1',
+    'submit X=1 to C1',
     'S1 hears ClientRequest from C1',
     'every node hear PrePrepare from S1',
     'S4 hears Prepare from S2 S3',
     'drop all',
     'partition S1 S2 S3 C1 C2 | S4',
-    'tell C2 X=2',
+    'submit X=2 to C2',
     'settle',
     ...['S1', 'S2', 'S3'].map((id) => `fire patience of ${id}`),
     'settle',

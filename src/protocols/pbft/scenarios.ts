@@ -8,7 +8,7 @@ export const scenarios: readonly Scenario[] = [
     says: 'Follow a request through the three phases. Then make a replica or a client Byzantine.',
     nodes: { server: 4, client: 2 },
     seed: 1,
-    script: ['tell C1 X=1'],
+    script: ['submit X=1 to C1'],
   },
   {
     id: 'seven',
@@ -16,7 +16,7 @@ export const scenarios: readonly Scenario[] = [
     says: 'A quorum is five replicas, and each request takes 92 messages.',
     nodes: { server: 7, client: 1 },
     seed: 1,
-    script: ['tell C1 X=1'],
+    script: ['submit X=1 to C1'],
   },
   {
     id: 'two-faces',
@@ -24,7 +24,7 @@ export const scenarios: readonly Scenario[] = [
     says: 'S1 assigns sequence number 1 to X=1 at S2, but to X=2 at S3 and S4. Which request commits?',
     nodes: { server: 4, client: 2 },
     seed: 1,
-    script: ['S1 turns traitor and equivocates to S3 S4 C2', 'tell C1 X=1', 'tell C2 X=2'],
+    script: ['S1 turns traitor and equivocates to S3 S4 C2', 'submit X=1 to C1', 'submit X=2 to C2'],
   },
   {
     id: 'three',
@@ -33,7 +33,7 @@ export const scenarios: readonly Scenario[] = [
     nodes: { server: 3, client: 2 },
     options: { enough: '3f' },
     seed: 1,
-    script: ['S1 turns traitor and equivocates to S3 C2', 'tell C1 X=1', 'tell C2 X=2'],
+    script: ['S1 turns traitor and equivocates to S3 C2', 'submit X=1 to C1', 'submit X=2 to C2'],
   },
   {
     id: 'silent',
@@ -41,6 +41,6 @@ export const scenarios: readonly Scenario[] = [
     says: 'S1 ignores the request. The backups time out and start a view change.',
     nodes: { server: 4, client: 1 },
     seed: 1,
-    script: ['S1 turns traitor and stays silent', 'tell C1 X=1'],
+    script: ['S1 turns traitor and stays silent', 'submit X=1 to C1'],
   },
 ];

@@ -9,12 +9,12 @@ const lines = (text: string): readonly string[] =>
   text
     .split(';')
     .map((line) => line.trim())
-    .flatMap((line) => (line.startsWith('elect ') ? ['lull every node', line] : [line]));
+    .flatMap((line) => (line.startsWith('elect ') ? ['end stickiness of every node', line] : [line]));
 
 /** Figure 8 up to (c): an entry of term 2 on a majority, and a leader of term 4. */
 const FIGURE_8 = `elect S1; settle; write a to S1; settle; beat S1; crash S1; restart S1; elect S1; drop all;
-  write b to S1; rep S1 -> S2; drop all; crash S1; elect S5 with S3 S4; drop all; write c to S5; drop all;
-  crash S5; restart S1; elect S1; elect S1 with S2 S3; drop all; rep S1 -> S2; rep S1 -> S3; drop all`;
+  write b to S1; replicate S1 -> S2; drop all; crash S1; elect S5 with S3 S4; drop all; write c to S5; drop all;
+  crash S5; restart S1; elect S1; elect S1 with S2 S3; drop all; replicate S1 -> S2; replicate S1 -> S3; drop all`;
 
 export const paperScenarios: readonly Scenario[] = [
   {
@@ -28,12 +28,12 @@ export const paperScenarios: readonly Scenario[] = [
       lines(`elect S1; settle; write a to S1; write b to S1; write c to S1; settle; beat S1; elect S7; drop all;
       write d to S7; write e to S7; write f to S7; drop all; crash S7; restart S7; elect S7; drop all;
       write g to S7; write h to S7; write i to S7; write j to S7; write k to S7; drop all; crash S7; elect S6; drop all;
-      write l to S6; rep S6 -> S1; rep S6 -> S2; rep S6 -> S3; rep S6 -> S4; rep S6 -> S5; crash S3; write m to S6;
-      rep S6 -> S1; rep S6 -> S2; rep S6 -> S4; rep S6 -> S5; drop all; write n to S6; write o to S6; drop all; crash S6;
-      elect S1; drop all; write p to S1; write q to S1; rep S1 -> S2; rep S1 -> S4; rep S1 -> S5; drop all;
+      write l to S6; replicate S6 -> S1; replicate S6 -> S2; replicate S6 -> S3; replicate S6 -> S4; replicate S6 -> S5; crash S3; write m to S6;
+      replicate S6 -> S1; replicate S6 -> S2; replicate S6 -> S4; replicate S6 -> S5; drop all; write n to S6; write o to S6; drop all; crash S6;
+      elect S1; drop all; write p to S1; write q to S1; replicate S1 -> S2; replicate S1 -> S4; replicate S1 -> S5; drop all;
       crash S1; restart S1; elect S4;
-      drop all; write r to S4; write s to S4; rep S4 -> S1; rep S4 -> S2; rep S4 -> S5; write t to S4; rep S4 -> S1;
-      rep S4 -> S5; drop all; write u to S4; drop all; crash S4; restart S6; elect S5; drop all; write v to S5;
+      drop all; write r to S4; write s to S4; replicate S4 -> S1; replicate S4 -> S2; replicate S4 -> S5; write t to S4; replicate S4 -> S1;
+      replicate S4 -> S5; drop all; write u to S4; drop all; crash S4; restart S6; elect S5; drop all; write v to S5;
       write w to S5; drop all; crash S5; restart S3; restart S4; restart S5; restart S7`),
   },
   {
@@ -54,7 +54,7 @@ export const paperScenarios: readonly Scenario[] = [
     held: true,
     script:
       lines(`elect S1; write x to S1; drop all; crash S1; elect S2 with S3; write y to S2; drop all; crash S2;
-      restart S1; elect S1 with S3; elect S1 with S3; rep S1 -> S3; drop all`),
+      restart S1; elect S1 with S3; elect S1 with S3; replicate S1 -> S3; drop all`),
   },
   {
     id: 'old-leader',
@@ -83,8 +83,8 @@ export const paperScenarios: readonly Scenario[] = [
     settled: ['voters'],
     held: true,
     script:
-      lines(`elect S1; settle; ask C1 to write ctr at S1; deliver ClientRequest C1->S1; rep S1 -> S2; crash S1;
-      drop all; elect S2 with S3; rep S2 -> S3; drop all; release timers`),
+      lines(`elect S1; settle; ask C1 to write ctr at S1; deliver ClientRequest C1->S1; replicate S1 -> S2; crash S1;
+      drop all; elect S2 with S3; replicate S2 -> S3; drop all; release timers`),
   },
   {
     id: 'joint',

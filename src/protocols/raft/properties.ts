@@ -4,13 +4,7 @@ import type { Property } from '../../engine/property.ts';
 import type { Log } from '../../engine/log.ts';
 import { withVerb } from '../../engine/words.ts';
 import type { NodeId } from '../../engine/world.ts';
-import {
-  changedServer,
-  type Finding,
-  type Judge,
-  propertyOfEachCopy,
-  propertyOfServers,
-} from '../kit/judging.ts';
+import { changedServer, type Finding, propertyOfEachCopy, propertyOfServers } from '../kit/judging.ts';
 import { durability } from '../kit/durability.ts';
 import { firstMembers } from '../kit/members.ts';
 import { noStaleReads } from '../kit/reads.ts';
@@ -21,14 +15,7 @@ import { replayed } from './replay.ts';
 import { disjointWinners } from './electable.ts';
 import { type Entry, lastTerm, termAt } from './state.ts';
 
-const property = (
-  id: string,
-  name: string,
-  cite: string,
-  says: string,
-  judge: Judge<Server, RaftHistory>,
-  aliases: readonly string[] = [],
-): Property<RaftHistory> => ({ ...propertyOfServers(id, name, cite, says, judge), aliases });
+const property = propertyOfServers<Server, RaftHistory>;
 
 /** For a property that only an optional feature can violate: it applies when a running server changes this field. */
 const whenChanged = (
@@ -225,7 +212,6 @@ export const properties: Readonly<Record<string, Property<RaftHistory>>> = {
       }
       return undefined;
     },
-    ['One vote a term'],
   ),
 
   I7: property(
@@ -255,7 +241,6 @@ export const properties: Readonly<Record<string, Property<RaftHistory>>> = {
           )
         : undefined;
     },
-    ['Terms never fall'],
   ),
 
   I8: property(
@@ -277,7 +262,6 @@ export const properties: Readonly<Record<string, Property<RaftHistory>>> = {
             [is.id],
           );
     },
-    ['Commitment is for ever'],
   ),
 
   I9: property(
@@ -314,7 +298,6 @@ export const properties: Readonly<Record<string, Property<RaftHistory>>> = {
             index,
           );
     },
-    ['Committed on a majority'],
   ),
 
   I10: property(
@@ -338,7 +321,6 @@ export const properties: Readonly<Record<string, Property<RaftHistory>>> = {
       }
       return undefined;
     },
-    ['Match is true'],
   ),
 
   I11: property(
@@ -358,11 +340,9 @@ export const properties: Readonly<Record<string, Property<RaftHistory>>> = {
           )
         : undefined;
     },
-    ['Only the committed is executed'],
   ),
 
   I12: {
-    aliases: ['Done once'],
     ...propertyOfEachCopy<Server, RaftHistory>(
       'I12',
       'At-most-once execution',
@@ -416,7 +396,6 @@ export const properties: Readonly<Record<string, Property<RaftHistory>>> = {
           )
         );
       },
-      ['Quorums meet'],
     ),
   },
 
@@ -463,7 +442,6 @@ export const properties: Readonly<Record<string, Property<RaftHistory>>> = {
               index,
             );
       },
-      ['A snapshot is a prefix'],
     ),
   },
 };

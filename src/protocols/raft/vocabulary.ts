@@ -56,6 +56,7 @@ function electable({ world }: ClaimContext, id: NodeId): ClaimResult {
   return unless(candidacy.wins, `${id} would get ${votesFor(candidacy).length} of ${asked.length} votes`);
 }
 
+/** The aliases of claims and actions are the phrases of Multi-Paxos and VR, so that `both:` can address Raft and one of them. */
 export const claims: readonly ClaimSpec[] = [
   ...leaderClaims,
   leaderClaim('term'),
@@ -82,7 +83,6 @@ export const claims: readonly ClaimSpec[] = [
     'rejections of {node} are {number}',
     'rejections of S3 are 2',
     ({ id }, context) => notesOf(context, id, 'refused').filter(({ rule }) => rule === 'AE.2').length,
-    ['refusals of {node} are {number}'],
   ),
   claim<{ node: NodeId; node2: NodeId; word: string }>(
     '{node} rejected {node} because {word}',
@@ -95,7 +95,6 @@ export const claims: readonly ClaimSpec[] = [
         `the reason was ${listInWords([...new Set(reasons.map((note) => note.because!))])}`,
       );
     },
-    ['{node} refused {node} because {word}'],
   ),
   valueClaim(servers, '{node} voted for {node}', 'S2 voted for S1', nodeFact('vote')),
   valueClaim(
@@ -109,7 +108,6 @@ export const claims: readonly ClaimSpec[] = [
     'nextIndex of {node} at {node} is {number}',
     'nextIndex of S3 at S1 is 6',
     ({ id }, { world }, { node2 }) => servers.at(world, node2).state.nextIndex[id],
-    ['next of {node} at {node} is {number}'],
   ),
   valueClaim(
     servers,
@@ -135,7 +133,6 @@ export const claims: readonly ClaimSpec[] = [
     'lastApplied of {nodes} is {number}',
     'lastApplied of S1 is 3',
     ({ state }) => state.lastApplied,
-    ['applied of {nodes} is {number}'],
   ),
   valueClaim(
     ofKind<Node<StorageState>>('storage'),
@@ -173,7 +170,6 @@ export const claims: readonly ClaimSpec[] = [
     'replies to {node} are {number}',
     'replies to C1 are 1',
     ({ state }) => state.answers.length,
-    ['answers to {node} are {number}'],
   ),
   messagesWere('AppendEntries'),
   valueClaim(servers, 'entry {number} of {nodes} is {text}', 'entry 2 of S1 is X=3', entryValue),
@@ -332,7 +328,6 @@ export const verbs: readonly VerbSpec[] = [
       for (const { id, timers } of servers.named(driver.world, nodes))
         if (timers.lull) driver.perform({ kind: 'fire', node: id, timer: 'lull' });
     },
-    ['lull {nodes}'],
   ),
 ];
 

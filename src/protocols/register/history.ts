@@ -85,7 +85,6 @@ export const linearizability = propertyOf<RegisterHistory>(
   'ONE',
   {
     name: 'Linearizability',
-    aliases: ['Like one copy'],
     cite: 'Herlihy & Wing 1990 §2.2',
     says: 'Each operation appears to take effect at one instant between its invocation and its response.',
   },

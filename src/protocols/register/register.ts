@@ -96,7 +96,6 @@ export const register = defineProtocol({
       'FORWARD',
       {
         name: 'Monotonic timestamps',
-        aliases: ['Never back'],
         cite,
         says: 'A replica’s timestamp never decreases.',
       },

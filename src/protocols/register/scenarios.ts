@@ -8,7 +8,7 @@ export const scenarios: readonly Scenario[] = [
     says: 'C1 writes 7. Start a read at C2, and crash a replica while it runs.',
     nodes: { server: 3, client: 2 },
     seed: 1,
-    script: ['tell C1 X=7'],
+    script: ['submit X=7 to C1'],
   },
   {
     id: 'five',
@@ -16,6 +16,6 @@ export const scenarios: readonly Scenario[] = [
     says: 'Two concurrent writes. Change the read quorum size; the write quorum adjusts so that R + W > 5.',
     nodes: { server: 5, client: 3 },
     seed: 1,
-    script: ['tell C1 X=7', 'tell C2 X=8'],
+    script: ['submit X=7 to C1', 'submit X=8 to C2'],
   },
 ];

@@ -129,7 +129,7 @@ export const twoPhases = defineProtocol({
       says: 'C1 starts to write 7. Watch the locks, then crash C1 between the phases.',
       nodes: { server: 3, client: 2 },
       seed: 1,
-      script: ['tell C1 X=7'],
+      script: ['submit X=7 to C1'],
     },
     {
       id: 'five',
@@ -138,7 +138,7 @@ export const twoPhases = defineProtocol({
       nodes: { server: 5, client: 3 },
       options: { writes: 4 },
       seed: 1,
-      script: ['tell C1 X=7'],
+      script: ['submit X=7 to C1'],
     },
   ],
   claims: [

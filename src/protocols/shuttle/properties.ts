@@ -48,60 +48,51 @@ const disagreeing = (
 };
 
 export const properties: Readonly<Record<string, Property<FaultHistory>>> = {
-  HEALTHY: {
-    aliases: ['Healthy stay in'],
-    ...property(
-      'HEALTHY',
-      'No false exclusion',
-      'NASA DASHlink, System Agreement Failures',
-      'Only a computer that has failed is voted out.',
-      ({ is, was }, _, healthy) => {
-        const victim = is.state.votedOut.find((id) => !was.state.votedOut.includes(id) && healthy(id));
-        return victim === undefined
-          ? undefined
-          : {
-              says: `${is.id} votes out ${victim}, although ${victim} has not failed.`,
-              nodes: [victim],
-            };
-      },
-    ),
-  },
-  'SAME-INPUT': {
-    aliases: ['Same input'],
-    ...property(
-      'SAME-INPUT',
-      'Input agreement',
-      'interactive consistency: Pease, Shostak and Lamport 1980',
-      'All correct computers use the same input for each sample.',
-      (change, others) => {
-        const other = disagreeing(change, others, ({ inputs }, sample) => inputs[sample]);
-        return (
-          other && {
-            says: `${change.is.id} computes with ${change.is.state.inputs.at(-1)}, ${other.id} with ${other.state.inputs[change.is.state.inputs.length - 1]}.`,
-            nodes: [change.is.id, other.id],
-          }
-        );
-      },
-    ),
-  },
-  'SAME-STATE': {
-    aliases: ['Same state'],
-    ...property(
-      'SAME-STATE',
-      'State agreement',
-      'NASA DASHlink, System Agreement Failures',
-      'Correct computers that have processed the same samples are in the same state.',
-      (change, others) => {
-        const other = disagreeing(change, others, ({ state }, sample) =>
-          state.length > sample ? state.slice(0, sample + 1) : undefined,
-        );
-        return (
-          other && {
-            says: `${change.is.id} is in state ${change.is.state.state}, ${other.id} in ${other.state.state}.`,
-            nodes: [change.is.id, other.id],
-          }
-        );
-      },
-    ),
-  },
+  HEALTHY: property(
+    'HEALTHY',
+    'No false exclusion',
+    'NASA DASHlink, System Agreement Failures',
+    'Only a computer that has failed is voted out.',
+    ({ is, was }, _, healthy) => {
+      const victim = is.state.votedOut.find((id) => !was.state.votedOut.includes(id) && healthy(id));
+      return victim === undefined
+        ? undefined
+        : {
+            says: `${is.id} votes out ${victim}, although ${victim} has not failed.`,
+            nodes: [victim],
+          };
+    },
+  ),
+  'SAME-INPUT': property(
+    'SAME-INPUT',
+    'Input agreement',
+    'interactive consistency: Pease, Shostak and Lamport 1980',
+    'All correct computers use the same input for each sample.',
+    (change, others) => {
+      const other = disagreeing(change, others, ({ inputs }, sample) => inputs[sample]);
+      return (
+        other && {
+          says: `${change.is.id} computes with ${change.is.state.inputs.at(-1)}, ${other.id} with ${other.state.inputs[change.is.state.inputs.length - 1]}.`,
+          nodes: [change.is.id, other.id],
+        }
+      );
+    },
+  ),
+  'SAME-STATE': property(
+    'SAME-STATE',
+    'State agreement',
+    'NASA DASHlink, System Agreement Failures',
+    'Correct computers that have processed the same samples are in the same state.',
+    (change, others) => {
+      const other = disagreeing(change, others, ({ state }, sample) =>
+        state.length > sample ? state.slice(0, sample + 1) : undefined,
+      );
+      return (
+        other && {
+          says: `${change.is.id} is in state ${change.is.state.state}, ${other.id} in ${other.state.state}.`,
+          nodes: [change.is.id, other.id],
+        }
+      );
+    },
+  ),
 };

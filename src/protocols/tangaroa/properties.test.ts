@@ -17,7 +17,7 @@ function violatedByReplay(protocol: Protocol): readonly string[] {
     'fire election of S3',
     'settle',
     'S1 turns traitor and says nothing',
-    'tell C1 inc',
+    'submit inc to C1',
     'forge AppendEntries inc, inc with (Vote for S1 from S1 S2 S3) by S1 to S2 S3 S4',
     'settle',
     '? executed of S2 is 2',

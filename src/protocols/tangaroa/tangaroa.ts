@@ -68,7 +68,6 @@ export const tangaroa = defineProtocol({
       'ONE-LEADER',
       {
         name: 'Election safety',
-        aliases: ['One leader a term'],
         cite,
         says: 'No two correct servers follow different leaders in one term.',
       },

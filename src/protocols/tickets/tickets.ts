@@ -131,7 +131,7 @@ export const tickets = defineProtocol({
         return undefined;
       },
     ),
-    RESULT: { ...RESULT!, aliases: ['Same notebooks'] },
+    RESULT: RESULT!,
     AGREE: { ...AGREE!, name: 'Same order' },
     ONCE: ONCE!,
     TOLD: TOLD!,

@@ -13,7 +13,6 @@ export const properties: Readonly<Record<string, Property<CommitHistory>>> = {
     'AC1',
     {
       name: 'Agreement',
-      aliases: ['All alike'],
       cite: `${BHG}, AC1`,
       says: 'All nodes that decide reach the same decision, including those that crash later.',
     },
@@ -32,7 +31,6 @@ export const properties: Readonly<Record<string, Property<CommitHistory>>> = {
     'AC2',
     {
       name: 'Irrevocability',
-      aliases: ['Final'],
       cite: `${BHG}, AC2`,
       says: 'A node never reverses its decision, even after a crash.',
     },
@@ -51,7 +49,6 @@ export const properties: Readonly<Record<string, Property<CommitHistory>>> = {
     'AC3',
     {
       name: 'Commit validity',
-      aliases: ['All said yes'],
       cite: `${BHG}, AC3`,
       says: 'A node commits only if all participants voted yes.',
     },
@@ -73,7 +70,6 @@ export const properties: Readonly<Record<string, Property<CommitHistory>>> = {
     'AC4',
     {
       name: 'Abort validity',
-      aliases: ['No abort without a reason'],
       cite: `${BHG}, AC4`,
       says: 'If all vote yes and there is no crash, message loss or timeout, no node aborts.',
       open: (_, { abortReason }) =>

@@ -147,7 +147,7 @@ describe('the view model', () => {
     expect(lookOf(run, 'C')).toEqual(['crashed', 'none', 'on disk', 'undecided']);
     // It has not queried the coordinator yet.
     expect(lookOf(run, 'P1')).toEqual(['participant', 'question', 'voted yes', 'in doubt']);
-    playLines(run, ['P1 loses patience']);
+    playLines(run, ['P1 times out']);
     expect(lookOf(run, 'P1')).toEqual(['participant', 'question', 'voted yes', 'blocked']);
     playLines(run, ['crash P2']);
     expect(lookOf(run, 'P2')).toEqual(['crashed', 'none', 'no vote yet', 'work lost']);

@@ -65,7 +65,6 @@ export const claims: readonly ClaimSpec[] = [
         },
         decidedInWords,
       ),
-    ['{nodes} is committed|aborted'],
   ),
   valueClaim(members, '{nodes} decided nothing', 'P1 P2 decided nothing', nodeFact('decision')),
   claim<{ choice: string }>('nobody committed|aborted', 'nobody committed', ({ world }, { choice }) => {
@@ -162,7 +161,6 @@ export const verbs: readonly VerbSpec[] = [
         if (!timers.patience) throw new Error(`${id} is not waiting for anything`);
         driver.perform({ kind: 'fire', node: id, timer: 'patience' });
       }),
-    ['{nodes} loses|lose patience'],
   ),
   crashAfterReaching,
   verb('lose messages of crashed nodes', 'Drops whatever a crashed node still has in flight.', (driver) =>

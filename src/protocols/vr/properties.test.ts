@@ -36,14 +36,14 @@ it('shows an operation as committed once a quorum holds it in one view, and neve
     playLines(run, lines);
     return vr.viewModel.decided!(latest(run).world, latest(run).history).through;
   };
-  expect(committedAfter('tell C1 a', 'S1 hears ClientRequest from C1')).toBe(0);
-  expect(committedAfter('S2 hears Prepare from S1', '? executed of S1 is 0')).toBe(1);
+  expect(committedAfter('submit a to C1', 'S1 hears ClientRequest from C1')).toBe(0);
+  expect(committedAfter('S2 hears Prepare from S1', '? commit-number of S1 is 0')).toBe(1);
   expect(committedAfter('crash S1')).toBe(1);
 });
 
 it('shows a refused reconfiguration as refused, not as done', () => {
   const run = startRun(vr, setupOf(vr, { nodes: { server: 3, client: 1 }, held: true }));
-  playLines(run, ['tell C1 members=S1', 'settle']);
+  playLines(run, ['submit members=S1 to C1', 'settle']);
   const { world, message } = latest(run);
   expect(vr.viewModel.messageDisplay(message!, world).label).toBe('refused');
   expect(vr.viewModel.nodeDisplay(world.nodes.at(-1)!, world).badge).toBe('refused');

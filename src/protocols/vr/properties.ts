@@ -13,7 +13,6 @@ export const properties: Readonly<Record<string, Property<VrHistory>>> = {
   ...serviceProperties(VR),
   LATEST: noStaleReads('LATEST', `${VR} §6`),
   KEPT: {
-    aliases: ['Nothing is lost'],
     appliesWhen: {
       says: 'a view starts after an operation has been committed',
       test: ({ fired }, _is, { committed }) =>

@@ -92,7 +92,7 @@ describe('Raft', () => {
 
 describe('Paxos', () => {
   const nodes = { proposer: 2, acceptor: 3, learner: 1 };
-  const first = ['tell P1 cat', 'prepare P1 with A1 A2', 'deliver Accept P1->A1'];
+  const first = ['submit cat to P1', 'prepare P1 with A1 A2', 'deliver Accept P1->A1'];
 
   it('traces a chosen value to its acceptors', () => {
     expect(why(played('paxos', nodes, [...first, 'deliver Accept P1->A3']), 'chosen').steps).toEqual([
@@ -104,7 +104,7 @@ describe('Paxos', () => {
   it('traces a refusal to the higher ballot', () => {
     const run = played('paxos', nodes, [
       ...first,
-      'tell P2 dog',
+      'submit dog to P2',
       'deliver Prepare P2->A2',
       'deliver Accept P1->A2',
     ]);
@@ -112,7 +112,7 @@ describe('Paxos', () => {
   });
 
   it('traces an adopted value to the promises', () => {
-    const run = played('paxos', nodes, [...first, 'tell P2 dog', 'prepare P2 with A1 A3']);
+    const run = played('paxos', nodes, [...first, 'submit dog to P2', 'prepare P2 with A1 A3']);
     expect(why(run, 'proposed')).toMatchObject({
       subject: 'P2',
       steps: ['command P2', 'Promise A3→P2', 'Promise A1→P2'],

@@ -25,7 +25,7 @@ it('says what a candidate needs, has, and could still get', () => {
 it('has nothing for a crashed node, or a cluster at rest', () => {
   expect(waitsAfter('raft', { server: 5 }, [...ONE_VOTE, 'crash S1'])).toEqual([]);
   expect(waitsAfter('raft', { server: 3 }, ['elect S1', 'submit X=1 to S1', 'settle'])).toEqual([]);
-  expect(waitsAfter('pbft', { server: 4, client: 1 }, ['tell C1 X=1', 'settle'])).toEqual([]);
+  expect(waitsAfter('pbft', { server: 4, client: 1 }, ['submit X=1 to C1', 'settle'])).toEqual([]);
 });
 
 it('names the entry that a leader is waiting to commit', () => {
@@ -36,7 +36,7 @@ it('names the entry that a leader is waiting to commit', () => {
 
 it('reads a whenEnough guard, which does not count the primary’s PREPARE', () => {
   const waits = waitsAfter('pbft', { server: 4, client: 1 }, [
-    'tell C1 X=1',
+    'submit X=1 to C1',
     'deliver ClientRequest C1->S1',
     'deliver PrePrepare S1->S2',
   ]);
@@ -51,7 +51,7 @@ it('reads a whenEnough guard, which does not count the primary’s PREPARE', () 
 
 it('falls back on the unanswered request where nothing is declared', () => {
   const waits = waitsAfter('register', { server: 5, client: 1 }, [
-    'tell C1 X=7',
+    'submit X=7 to C1',
     'deliver Ask C1->S2',
     'deliver Told S2->C1',
   ]);

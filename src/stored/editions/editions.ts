@@ -72,8 +72,8 @@ const parsed: Record<string, Promise<readonly [released: string, edition: Lesson
 
 async function parse(markdown: string): Promise<Lesson> {
   const result = await (
-    await import('../../course/lesson/read.ts')
-  ).readLesson(markdown, { isCurrent: true });
+    await import('../lessons/restore-lesson.ts')
+  ).restoreLessonFile(markdown, { isReleased: true });
   if (!result.ok) throw new Error(result.problems[0]!.message);
   return result.lesson;
 }

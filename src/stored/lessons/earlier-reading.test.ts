@@ -1,15 +1,16 @@
 import { expect, it } from 'vitest';
 import { raft } from '../../protocols/raft/raft.ts';
 import { problemLine } from '../../course/lesson/problem.ts';
-import { checkLesson, readLesson } from '../../course/lesson/read.ts';
+import { checkLesson } from '../../course/lesson/read.ts';
 import { plainProse } from '../../course/lesson/rich-text.ts';
+import { restoreLessonFile } from './restore-lesson.ts';
 
 const fence = (name: string, content: string) => `\`\`\`${name}\n${content}\n\`\`\``;
 const lessonWith = (body: string) =>
   `## One\n\nS1 wins.\n=> elect S1\n\n${body}\n\n${fence('check', 'S1 is leader')}\n`;
 
 async function checked(text: string, isStrict = false) {
-  const parsed = await readLesson(text, { isCurrent: isStrict });
+  const parsed = await restoreLessonFile(text, { isReleased: isStrict });
   const problems = parsed.ok ? checkLesson(parsed.lesson, raft, undefined).problems : parsed.problems;
   const blocks = parsed.ok ? parsed.lesson.steps.flatMap((step) => step.blocks) : [];
   return {

@@ -21,6 +21,10 @@ interface FormerText {
   readonly hint: string;
 }
 
+/** The actions and claims that 0.8.0 did not have. It displayed a block of them as code, so they only cause a warning. */
+export const LATER_VOCABULARY =
+  /(^|[>:(]|\b(not|and|or) )\s*((pause|resume|clock of|slow|leave out) |stop\s*(#|$))|\b(syncing|highest token of|is paused|is one of|was elected|won the same term|waits for votes|of a leader is|latest committed write|read was stale|stores|was given a command|skipped a duplicate|a request in flight|(pending request|queued requests) of|sends its requests|got the latest reply|lose messages of crashed nodes|run the new view|completed with|the latest view has|[CP]\d* is (committed|aborted)$|sequentially consistent|(switch (on|off) \S+|is on) at|entry \d+ of \S+ has term)\b/i;
+
 /** Errors appear in stages: the limits, the syntax, the run, the figures, and a second figure at one stop. */
 const MOST_ROUNDS = 5;
 

@@ -7,6 +7,7 @@ import { pickKey } from '../../playback/player/lesson-player.ts';
 import { between, short } from '../../playback/player/validation.ts';
 import { currentQuestion } from '../ids/redirects.ts';
 import { optionIn } from './saved-answers.ts';
+import { panelName } from '../ids/panels.ts';
 
 /** For each key of `votes`, the name of the question followed by the ids of its options. */
 export const ballotsSchema = v.record(v.string(), v.array(short(300)));
@@ -39,9 +40,9 @@ export const sessionFields = {
   ballots: v.optional(ballotsSchema),
   /** The planned seconds up to the end of the current step. */
   planned: v.optional(between(0, 1e9), 0),
-  /** Gets the fields that came later. The page validates it. */
+  /** Gets today's names, and the fields that came later. The page validates it. */
   hall: v.pipe(
-    v.looseObject({}),
+    v.looseObject({ picture: v.nullish(v.looseObject({ id: panelName })) }),
     v.transform((hall): unknown => ({
       shows: 'page',
       ended: false,

@@ -4,7 +4,7 @@ import { readDemos } from '../../../tools/demos/demo-files.ts';
 import { course, fixture, releasesWith } from '../../../tools/release/test-support.ts';
 import { digest } from '../../course/lesson/ids/digest.ts';
 import type { Lesson } from '../../course/lesson/lesson.ts';
-import { readLesson } from '../../course/lesson/read.ts';
+import { restoreLessonFile } from '../lessons/restore-lesson.ts';
 
 const pinned = (name: string, { script, steps }: Lesson): string =>
   `${name} ${script!} ${digest(JSON.stringify(steps.map(({ id, stops }) => [id, stops])), 6)}\n`;
@@ -16,7 +16,7 @@ it.each(releasesWith('lesson-files'))('the files of %s keep their hashes and ids
     .flatMap((kind) => Object.entries(fixture<Record<string, string>>(release, kind)));
   let listed = '';
   for (const [name, text] of files) {
-    const parsed = await readLesson(text, { isCurrent: true });
+    const parsed = await restoreLessonFile(text, { isReleased: true });
     if (!parsed.ok) throw new Error(`${name}: ${parsed.problems[0]!.message}`);
     listed += pinned(name, parsed.lesson);
   }

@@ -5,7 +5,8 @@ import { fixture, releasesWith } from '../../../tools/release/fixture-files.ts';
 import { protocolCalled } from '../../protocols/index.ts';
 import { readFigure } from '../../course/lesson/figure/figure.ts';
 import { problemLine } from '../../course/lesson/problem.ts';
-import { checkLesson, readLesson } from '../../course/lesson/read.ts';
+import { checkLesson } from '../../course/lesson/read.ts';
+import { restoreLessonFile } from '../lessons/restore-lesson.ts';
 
 /** Relaying gives the two blocks in this figure later numbers on their links. */
 const CORRECTED_FIGURES: Readonly<Record<string, FigureHashes>> = {
@@ -22,7 +23,7 @@ describe.each(releasesWith('lesson-files'))('of %s', (release) => {
   const isLast = release === releasesWith('lesson-files')[0];
   for (const [i, file] of Object.keys(files).entries())
     it(`accepts ${file} as released`, { tags: isLast || i % 3 === 0 ? [] : ['slow'] }, async () => {
-      const parsed = await readLesson(files[file]!, { isCurrent: true });
+      const parsed = await restoreLessonFile(files[file]!, { isReleased: true });
       if (!parsed.ok) throw new Error(problemLine(file, parsed.problems[0]!));
       const { lesson } = parsed;
       const beside = lesson.beside && (await protocolCalled(lesson.beside.protocol));
@@ -40,7 +41,7 @@ describe.each(releasesWith('demo-copies'))('of %s', (release) => {
   it.each(Object.entries(fixture<Record<string, string>>(release, 'demo-copies')))(
     'accepts a copy of the demonstration %s',
     async (id, text) => {
-      const parsed = await readLesson(text);
+      const parsed = await restoreLessonFile(text);
       if (!parsed.ok) throw new Error(problemLine(id, parsed.problems[0]!));
       const { lesson } = parsed;
       const beside = lesson.beside && (await protocolCalled(lesson.beside.protocol));

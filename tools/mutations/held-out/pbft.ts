@@ -89,7 +89,7 @@ export const mutations: readonly Mutation[] = [
         forge Commit X=1 at 1 by S2 to S1
         settle
         partition S1 | S2 S3 S4 C1 C2
-        tell C2 X=2
+        submit X=2 to C2
         fire retry of C2
         settle
         forge NewView 1 with (ViewChange 1 from S2 S2 S2) by S2 to S3 S4
@@ -125,7 +125,7 @@ export const mutations: readonly Mutation[] = [
         forge Commit X=1 at 1 by S2 to S1
         settle
         partition S1 | S2 S3 S4 C1 C2
-        tell C2 X=2
+        submit X=2 to C2
         fire retry of C2
         settle
         fire patience of S3
@@ -161,10 +161,10 @@ export const mutations: readonly Mutation[] = [
       violates: 'AGREE',
       script: `
         partition S2 | S1 S3 S4 C1
-        tell C1 X=1
+        submit X=1 to C1
         settle
         partition S1 | S2 S3 S4 C1
-        tell C1 X=2
+        submit X=2 to C1
         fire retry of C1
         settle
         fire patience of S3
@@ -253,9 +253,9 @@ export const mutations: readonly Mutation[] = [
       options: { checkpoint: 1 },
       completesWithin: 1000,
       script: `
-        tell C1 X=1
+        submit X=1 to C1
         settle
-        tell C1 X=2
+        submit X=2 to C1
       `,
     },
   },

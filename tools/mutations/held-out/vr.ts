@@ -181,9 +181,9 @@ export const mutations: readonly Mutation[] = [
       options: { voters: 3 },
       completesWithin: 1000,
       script: `
-        tell C1 members=S2 S3 S4
+        submit members=S2 S3 S4 to C1
         settle
-        tell C1 X=1
+        submit X=1 to C1
       `,
     },
   },

@@ -126,6 +126,6 @@ export const cases: readonly LemmaCase[] = [
         to: "{ ...clientOf(''), durable: () => [] }",
       },
     ],
-    script: 'tell C1 X=1',
+    script: 'submit X=1 to C1',
   },
 ];

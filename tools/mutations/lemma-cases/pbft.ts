@@ -24,7 +24,7 @@ export const cases: readonly LemmaCase[] = [
     nodes: { server: 4, client: 1 },
     script: `
       switch off BSW-CARRY
-      tell C1 X=1
+      submit X=1 to C1
       settle
       ask C1 to write X=2 at S2
       deliver ClientRequest C1->S2
@@ -57,7 +57,7 @@ export const cases: readonly LemmaCase[] = [
     nodes: { server: 4, client: 1 },
     script: `
       switch off BSW-PREPARED
-      tell C1 X=1
+      submit X=1 to C1
       settle
     `,
   },
@@ -77,7 +77,7 @@ export const cases: readonly LemmaCase[] = [
     nodes: { server: 4, client: 1 },
     script: `
       switch off BSW-COMMITTED
-      tell C1 X=1
+      submit X=1 to C1
       settle
     `,
   },
@@ -88,7 +88,7 @@ export const cases: readonly LemmaCase[] = [
     options: { checkpoint: 1 },
     script: `
       switch off BSW-STABLE
-      tell C1 X=1
+      submit X=1 to C1
       settle
     `,
   },
@@ -109,7 +109,7 @@ export const cases: readonly LemmaCase[] = [
       },
     ],
     script: `
-      tell C1 n
+      submit n to C1
       settle
     `,
   },
@@ -120,12 +120,12 @@ export const cases: readonly LemmaCase[] = [
     options: { reads: 'at once' },
     script: `
       switch off BSW-FIRST
-      tell C1 X=1
+      submit X=1 to C1
       deliver ClientRequest C1->S1
       deliver PrePrepare S1->S2
       deliver PrePrepare S1->S3
       deliver Prepare S3->S2
-      tell C2 X?
+      submit X? to C2
       deliver Read C2->S2
     `,
   },
@@ -135,7 +135,7 @@ export const cases: readonly LemmaCase[] = [
     nodes: { server: 4, client: 1 },
     replacements: [{ file: 'optimizations.ts', from: 'nextSeq: seq + 1,', to: '' }],
     options: { reads: 'at once' },
-    script: 'tell C1 X?',
+    script: 'submit X? to C1',
   },
   {
     lemma: 'result-has-replies',
@@ -143,7 +143,7 @@ export const cases: readonly LemmaCase[] = [
     nodes: { server: 4, client: 1 },
     script: `
       switch off BSW-REPLIES
-      tell C1 X=1
+      submit X=1 to C1
       settle
     `,
   },

@@ -252,6 +252,6 @@ export const cases: readonly LemmaCase[] = [
     says: 'C1 sends request 1 without saving that the number is used.',
     nodes: { server: 3, client: 1 },
     replacements: [{ file: 'client.ts', from: '...common.durable(isEnabled),', to: '' }],
-    script: 'tell C1 X=1',
+    script: 'submit X=1 to C1',
   },
 ];

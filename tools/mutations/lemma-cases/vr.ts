@@ -74,7 +74,7 @@ export const cases: readonly LemmaCase[] = [
     nodes: { server: 3, client: 1 },
     script: `
       switch off VSW-TABLE
-      tell C1 inc
+      submit inc to C1
       deliver ClientRequest C1->S1
       fire retry of C1
       deliver ClientRequest C1->S1
@@ -117,7 +117,7 @@ export const cases: readonly LemmaCase[] = [
     ],
     nodes: { server: 3, client: 1 },
     script: `
-      tell C1 n
+      submit n to C1
       settle
     `,
   },
@@ -146,7 +146,7 @@ export const cases: readonly LemmaCase[] = [
     replacements: [{ file: 'lease.ts', from: "c.isRunning('lease') &&", to: '' }],
     options: { lease: 90 },
     script: `
-      tell C1 X?
+      submit X? to C1
       settle
     `,
   },
@@ -158,7 +158,7 @@ export const cases: readonly LemmaCase[] = [
       { file: 'vr.ts', from: 'client: quorumClientOf(', to: 'client: { ...quorumClientOf(' },
       { file: 'vr.ts', from: ': 1, ),', to: ': 1), durable: () => [] },' },
     ],
-    script: 'tell C1 X=1',
+    script: 'submit X=1 to C1',
   },
   {
     lemma: 'result-has-replies',
@@ -167,7 +167,7 @@ export const cases: readonly LemmaCase[] = [
     replacements: [{ file: 'vr.ts', from: "c.options.answers === 'prepare'", to: 'false' }],
     options: { answers: 'prepare' },
     script: `
-      tell C1 X=1
+      submit X=1 to C1
       settle
     `,
   },

@@ -62,7 +62,7 @@ export const mutations: readonly Mutation[] = [
         drop all
         crash S1
         restart S1
-        tell C1 X=1
+        submit X=1 to C1
       `,
     },
   },

@@ -232,7 +232,7 @@ export const mutations: readonly Mutation[] = [
         deliver Prepare S2->S1
         drop all
         elect S1
-        tell C1 X=1
+        submit X=1 to C1
       `,
     },
   },

@@ -80,7 +80,7 @@ export const mutations: readonly Mutation[] = [
       violates: 'AGREE',
       script: `
         S2 becomes Byzantine and says nothing
-        tell C2 X=2
+        submit X=2 to C2
         drop all
         fire retry of C2
         S2 S4 receive ClientRequest from C2
@@ -163,22 +163,22 @@ export const mutations: readonly Mutation[] = [
       options: { checkpoint: 2 },
       violates: 'RESULT',
       script: `
-        tell C1 X=1
+        submit X=1 to C1
         settle
-        tell C1 X=2
+        submit X=2 to C1
         deliver ClientRequest C1->S1
         S2 S3 S4 receive PrePrepare from S1
         S1 S2 S3 S4 receive Prepare from S2 S3 S4
         S1 S2 S3 S4 receive Commit from S1 S2 S3 S4
         C1 receives ClientReply from S1 S2 S3 S4
         S1 S2 S3 receive Checkpoint from S1 S2 S3 S4
-        tell C1 X=3
+        submit X=3 to C1
         deliver ClientRequest C1->S1
         S2 S3 S4 receive PrePrepare from S1
         S1 S2 S3 S4 receive Prepare from S2 S3 S4
         S1 S2 S3 S4 receive Commit from S1 S2 S3 S4
         settle
-        tell C1 Y=4
+        submit Y=4 to C1
         settle
       `,
     },
@@ -234,7 +234,7 @@ export const mutations: readonly Mutation[] = [
       nodes: { server: 4, client: 1 },
       completesWithin: 1000,
       script: `
-        tell C1 X=1
+        submit X=1 to C1
         drop all
         fire retry of C1
         S1 S2 S3 S4 receive ClientRequest from C1
@@ -269,21 +269,21 @@ export const mutations: readonly Mutation[] = [
       options: { checkpoint: 1 },
       completesWithin: 1000,
       script: `
-        tell C1 X=1
+        submit X=1 to C1
         deliver ClientRequest C1->S1
         S2 S3 S4 receive PrePrepare from S1
         S1 S2 S3 S4 receive Prepare from S2 S3 S4
         S1 S2 S3 S4 receive Commit from S1 S2 S3 S4
         drop all Checkpoint
         settle
-        tell C1 X=2
+        submit X=2 to C1
         deliver ClientRequest C1->S1
         S2 S3 S4 receive PrePrepare from S1
         S1 S2 S3 S4 receive Prepare from S2 S3 S4
         S1 S2 S3 S4 receive Commit from S1 S2 S3 S4
         drop all Checkpoint
         settle
-        tell C1 X=3
+        submit X=3 to C1
       `,
     },
   },

@@ -270,7 +270,7 @@ export const mutations: readonly Mutation[] = [
         timeout S2
         timeout S3
         settle
-        tell C1 X=1
+        submit X=1 to C1
       `,
     },
   },
@@ -298,7 +298,7 @@ export const mutations: readonly Mutation[] = [
         drop all
         crash S1
         restart S1
-        tell C1 X=1
+        submit X=1 to C1
       `,
     },
   },

@@ -210,7 +210,7 @@ export const mutations: readonly Mutation[] = [
       options: { voters: 3 },
       violates: 'KEPT',
       script: `
-        tell C1 members=S2 S3 S4
+        submit members=S2 S3 S4 to C1
         settle
         ask C2 to write X=1 at S2
         deliver ClientRequest C2->S2

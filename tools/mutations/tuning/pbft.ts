@@ -63,12 +63,12 @@ export const mutations: readonly Mutation[] = [
       violates: 'AGREE',
       script: `
         S2 becomes Byzantine and says nothing
-        tell C1 X=1
+        submit X=1 to C1
         drop all
         fire retry of C1
         S2 S3 S4 receive ClientRequest from C1
         drop all
-        tell C2 X=2
+        submit X=2 to C2
         drop all
         fire retry of C2
         S2 receive ClientRequest from C2
@@ -109,7 +109,7 @@ export const mutations: readonly Mutation[] = [
       nodes: { server: 4, client: 2 },
       violates: 'AGREE',
       script: `
-        tell C2 X=2
+        submit X=2 to C2
         drop all
         fire retry of C2
         S2 receive ClientRequest from C2
@@ -143,7 +143,7 @@ export const mutations: readonly Mutation[] = [
       nodes: { server: 4, client: 2 },
       violates: 'AGREE',
       script: `
-        tell C2 X=2
+        submit X=2 to C2
         drop all
         fire retry of C2
         S3 receive ClientRequest from C2
@@ -185,7 +185,7 @@ export const mutations: readonly Mutation[] = [
       nodes: { server: 4, client: 2 },
       violates: 'AGREE',
       script: `
-        tell C2 X=2
+        submit X=2 to C2
         drop all
         fire retry of C2
         S2 S3 S4 receive ClientRequest from C2
@@ -228,7 +228,7 @@ export const mutations: readonly Mutation[] = [
       nodes: { server: 4, client: 2 },
       violates: 'AGREE',
       script: `
-        tell C2 X=2
+        submit X=2 to C2
         drop all
         fire retry of C2
         S2 S3 S4 receive ClientRequest from C2
@@ -309,7 +309,7 @@ export const mutations: readonly Mutation[] = [
       nodes: { server: 4, client: 2 },
       violates: 'AGREE',
       script: `
-        tell C2 X=2
+        submit X=2 to C2
         drop all
         fire retry of C2
         S2 receive ClientRequest from C2
@@ -343,7 +343,7 @@ export const mutations: readonly Mutation[] = [
       nodes: { server: 4, client: 1 },
       completesWithin: 1000,
       script: `
-        tell C1 X=1
+        submit X=1 to C1
         drop all
         fire retry of C1
         S1 S2 S3 S4 receive ClientRequest from C1
@@ -373,7 +373,7 @@ export const mutations: readonly Mutation[] = [
       nodes: { server: 4, client: 1 },
       completesWithin: 1000,
       script: `
-        tell C1 X=1
+        submit X=1 to C1
         drop all
         fire retry of C1
         S1 S2 S3 S4 receive ClientRequest from C1
@@ -398,7 +398,7 @@ export const mutations: readonly Mutation[] = [
       // Two certificates tie in the view change, and fingerprints decide the order. X=7 comes first.
       script: `
         S4 becomes Byzantine and says nothing
-        tell C2 X=7
+        submit X=7 to C2
         drop all
         fire retry of C2
         S4 receive ClientRequest from C2
@@ -443,7 +443,7 @@ export const mutations: readonly Mutation[] = [
       violates: 'AGREE',
       script: `
         S2 becomes Byzantine and says nothing
-        tell C2 X=2
+        submit X=2 to C2
         drop all
         fire retry of C2
         S2 receive ClientRequest from C2
@@ -505,12 +505,12 @@ export const mutations: readonly Mutation[] = [
       violates: 'AGREE',
       script: `
         S2 becomes Byzantine and says nothing
-        tell C1 X=1
+        submit X=1 to C1
         drop all
         fire retry of C1
         S2 S3 S4 receive ClientRequest from C1
         drop all
-        tell C2 X=2
+        submit X=2 to C2
         drop all
         fire retry of C2
         S2 receive ClientRequest from C2
@@ -546,7 +546,7 @@ export const mutations: readonly Mutation[] = [
       nodes: { server: 4, client: 1 },
       completesWithin: 1000,
       script: `
-        tell C1 X=1
+        submit X=1 to C1
         drop all
         fire retry of C1
         S1 S2 S3 S4 receive ClientRequest from C1

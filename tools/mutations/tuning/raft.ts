@@ -317,7 +317,7 @@ export const mutations: readonly Mutation[] = [
         elect S2 with S3
         drop all
         elect S3
-        tell C1 X=1
+        submit X=1 to C1
       `,
     },
   },
@@ -335,7 +335,7 @@ export const mutations: readonly Mutation[] = [
         timeout S2
         timeout S3
         settle
-        tell C1 X=1
+        submit X=1 to C1
       `,
     },
   },
@@ -353,7 +353,7 @@ export const mutations: readonly Mutation[] = [
         settle
         transfer S1 -> S2
         drop all
-        tell C1 X=1
+        submit X=1 to C1
       `,
     },
   },

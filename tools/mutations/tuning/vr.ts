@@ -348,7 +348,7 @@ export const mutations: readonly Mutation[] = [
         fire patience of S2
         S1 S3 receive StartViewChange from S2
         drop all
-        tell C1 X=1
+        submit X=1 to C1
       `,
     },
   },
@@ -389,7 +389,7 @@ export const mutations: readonly Mutation[] = [
         S1 S3 receive StartViewChange from S2
         deliver StartViewChange S3->S2
         drop all
-        tell C1 X=1
+        submit X=1 to C1
       `,
     },
   },
@@ -506,7 +506,7 @@ export const mutations: readonly Mutation[] = [
       violates: 'KEPT',
       script: `
         partition S1 S4 C1 | S2 S3
-        tell C1 X=1
+        submit X=1 to C1
         settle
         fire patience of S2
         settle

@@ -8,8 +8,9 @@ import type { Parsed } from '../../../course/lesson/parser/parse.ts';
 import { type Problem, problemAt } from '../../../course/lesson/problem.ts';
 import { playLesson } from '../../../course/lesson/playback/playback.ts';
 import { checkClaims } from '../../../course/lesson/checks/check-claims.ts';
-import { checkLesson, readLesson } from '../../../course/lesson/read.ts';
+import { checkLesson } from '../../../course/lesson/read.ts';
 import { protocolCalled } from '../../../protocols/index.ts';
+import { restoreLessonFile } from '../../../stored/lessons/restore-lesson.ts';
 
 /** Plain data, because it is sent from a worker. */
 export interface CheckOutcome {
@@ -29,7 +30,7 @@ export interface CheckOutcome {
 
 /** Parses and plays a lesson and checks every claim. Bad input never throws. Every limit is a count, so a slow machine reaches the same result. */
 export async function checkText(text: string): Promise<CheckOutcome> {
-  const parsed = await readLesson(text);
+  const parsed = await restoreLessonFile(text);
   const outcome = await checkParsed(parsed);
   return parsed.notices.length > 0 ? { ...outcome, notices: parsed.notices } : outcome;
 }

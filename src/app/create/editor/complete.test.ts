@@ -93,7 +93,7 @@ describe('completions', () => {
     }
     for (const line of ['## Two {#two ¦}', '```predict pick=one ¦'])
       expect(at(head + line).labels).toContain('focus=');
-    expect(at(`${head}## Two {#two eyes=¦}`).labels).toEqual(['S1', 'S2', 'S3']);
+    expect(at(`${head}## Two {#two viewpoint=¦}`).labels).toEqual(['S1', 'S2', 'S3']);
   });
 
   it('offer keys, protocols and cluster fields in front matter', () => {

@@ -321,7 +321,7 @@ function inHeading(before: string, head: FrontMatterFields): Completion {
         }
       : none(before.length);
   if (/show=[\w,-]*$/.test(before)) return words(before, panelSpellings.names);
-  if (/(viewpoint|eyes)=\w*$/.test(before)) return words(before, head.nodes);
+  if (/viewpoint=\w*$/.test(before)) return words(before, head.nodes);
   return words(
     before,
     [

@@ -42,7 +42,7 @@ describe('what one command costs', () => {
   it('counts a request’s text once per recipient, because votes carry its digest', () => {
     const scenario = costScenarios.find(({ protocol }) => protocol === 'pbft')!;
     const bytes = (value: string) =>
-      costOf(protocols.pbft!, { ...scenario, command: `tell C1 X=${value}` }, 4, 'none').bytes;
+      costOf(protocols.pbft!, { ...scenario, command: `submit X=${value} to C1` }, 4, 'none').bytes;
     // C1 sends it to S1, S1 to three backups, and all four include it in their replies.
     expect(bytes('1'.repeat(101)) - bytes('1')).toBe(100 * (1 + 3 + 4));
   });

@@ -65,11 +65,14 @@ const third = (n: number): number => Math.floor((n - 1) / 3);
 /** Crash-tolerant servers and a client that knows the leader. */
 const replicated = {
   nodes: (n: number) => ({ server: n, client: 1 }),
-  command: 'tell C1 X=1',
+  command: 'submit X=1 to C1',
   tolerates: minority,
   faults: 'crash',
 } as const;
-const elected = { ...replicated, before: () => ['elect S1', 'settle', 'tell C1 X=0', 'settle'] } as const;
+const elected = {
+  ...replicated,
+  before: () => ['elect S1', 'settle', 'submit X=0 to C1', 'settle'],
+} as const;
 const generals = {
   nodes: (n: number) => ({ commander: 1, lieutenant: n - 1 }),
   options: (n: number) => ({ m: third(n) }),

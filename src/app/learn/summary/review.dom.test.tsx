@@ -28,7 +28,7 @@ Is S1 down?
 withCleanPage();
 
 it('returns from a what-if to the move that answers a reviewed question', async () => {
-  Object.assign(lessons, { move: { load: () => readLesson(source, { isCurrent: true }) } });
+  Object.assign(lessons, { move: { load: () => readLesson(source) } });
   onTestFinished(() => void Reflect.deleteProperty(lessons, 'move'));
   vi.spyOn(answers, 'mistakesIn').mockReturnValue(['move/down']);
   const kept = vi.spyOn(answers, 'keepAnswers');

@@ -17,7 +17,7 @@ import '../share/share.css';
 async function studentsTextOf(id: string): Promise<string> {
   const [{ ownLesson }, { studentsLesson }] = await Promise.all([
     import('../own-lessons/own-lessons.ts'),
-    import('../../../course/lecture/students/students-lesson.ts'),
+    import('../../../stored/lessons/for-students.ts'),
   ]);
   const own = await ownLesson(id);
   return own ? studentsLesson(own.markdown) : '';

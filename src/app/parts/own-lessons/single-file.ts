@@ -26,7 +26,7 @@ const isSingle = import.meta.env.MODE === 'single';
 export async function exportHtml(markdown: string): Promise<string> {
   if (await loadProject())
     await (await import('../project/export-guard.ts')).requireBuiltInProtocols(markdown);
-  const { studentsLesson } = await import('../../../course/lecture/students/students-lesson.ts');
+  const { studentsLesson } = await import('../../../stored/lessons/for-students.ts');
   const page = await singleFileWith(await studentsLesson(markdown), titleIn(markdown) ?? 'Untitled');
   const name = fileName(markdown, 'html');
   save(page, name);

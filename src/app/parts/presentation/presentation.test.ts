@@ -92,8 +92,16 @@ it('carries the clock into the next lesson, but starts another lecture at zero',
 });
 
 it('reads a saved picture that has its earlier name', () => {
-  const saved = readAs(sharedPresentation.entries.picture, { scope: 'one', id: 'stage' });
-  expect(saved).toEqual({ scope: 'one', id: 'network' });
+  const hall = {
+    ...createPresentation().getState(),
+    theme: 'night',
+    blackout: 'none',
+    picture: { scope: 'one', id: 'stage' },
+  };
+  expect(readSavedSession({ v: 3, lesson: 'raft-one-leader', hall })?.hall.picture).toEqual({
+    scope: 'one',
+    id: 'network',
+  });
 });
 
 it('starts the timer by itself only if it has not run', () => {

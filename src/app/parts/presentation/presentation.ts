@@ -1,7 +1,7 @@
 /** State shared by the presentation and the presenter view: blackout, pointer, votes, timer and text size. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import * as v from 'valibot';
-import { currentPanelName, pictures } from '../../../course/lesson/picture.ts';
+import { pictures } from '../../../course/lesson/picture.ts';
 import { between, short } from '../../../playback/player/validation.ts';
 import { plural } from '../../../engine/words.ts';
 
@@ -67,7 +67,7 @@ const presentationSchema = v.object({
     v.nullable(
       v.object({
         scope: short(200),
-        id: v.pipe(v.string(), v.transform(currentPanelName), v.picklist(pictures)),
+        id: v.picklist(pictures),
       }),
     ),
     null,

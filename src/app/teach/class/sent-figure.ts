@@ -1,6 +1,6 @@
 /** The part of a stop's view that travels to the phones. A released class server refuses any other field. */
-import { currentPanels } from '../../../stored/ids/panels.ts';
-import { currentPanelName, type Picture } from '../../../course/lesson/picture.ts';
+import { currentPanelName } from '../../../stored/ids/panels.ts';
+import type { Picture } from '../../../course/lesson/picture.ts';
 import { runsBeside } from '../../../playback/player/figure-runs.ts';
 import type { Player } from '../../../playback/player/player.ts';
 import type { Run } from '../../../simulator/drivers/run.ts';
@@ -13,6 +13,7 @@ import type { LiveStopView } from '../../parts/stop/live-stop-view.ts';
 import { besideMarks, type FigureView, titlesOf, NETWORK_ALONE } from '../../parts/workbench/figure-view.ts';
 import { evidenceIn, shownExplanationOf } from '../../parts/workbench/shown-explanation.ts';
 import { readMarks, writeMarks } from './sent-marks.ts';
+import type { Panel } from '../../../course/lesson/lesson.ts';
 
 export type SentFigure = ClassScreen['figures'][number];
 
@@ -77,7 +78,7 @@ export function receivedView(figure: SentFigure, player: Player): FigureView {
   const step = since === undefined ? undefined : { from: Math.min(since, to), to };
   return {
     player,
-    show: currentPanels(show),
+    show: show.map((name) => currentPanelName(name) as Panel),
     focus: focus && (currentPanelName(focus) as Picture),
     viewpoint: eyes,
     marks: { ...readMarks(pictureInTrace(trace), player.run().branch), hidesHints, step },

@@ -9,9 +9,11 @@ import { findEditedStep, findStep } from '../targets.ts';
 import { writeLecture } from '../write.ts';
 import { type DeckAccess, type OpenedDeck, studentsDecks } from './students-decks.ts';
 import { studentsItem } from './students-item.ts';
-import { type ReadLesson, readWithSource, writeStudentsLesson } from './students-lesson.ts';
+import { type ReadLesson, writeStudentsLesson } from './students-lesson.ts';
 
 export interface CopyAccess {
+  /** Reads a lesson that the lecture contains. Rejects with its first error. */
+  readonly read: (markdown: string) => Promise<ReadLesson>;
   /** The stops that an item shows of a lesson that the lecture does not contain, if they can be found. */
   readonly placesOf: (item: LectureItem) => Promise<readonly string[] | undefined>;
   /** Without it, the copy has no decks. */
@@ -65,7 +67,7 @@ export async function studentsCopy(lecture: Lecture, access: CopyAccess): Promis
       const isReworded = isFromLesson(item.kind) && item.reworded !== undefined;
       return studentsItem(item, lecture, isReworded ? await access.placesOf(item) : undefined);
     }
-    if (!reads.has(markdown)) reads.set(markdown, readWithSource(markdown));
+    if (!reads.has(markdown)) reads.set(markdown, access.read(markdown));
     const passage = await ownPassage(item, await reads.get(markdown)!);
     // The planned time of a stop depends on the text around it.
     const copy = { ...studentsItem(item, lecture, passage.places), seconds: item.seconds ?? passage.seconds };

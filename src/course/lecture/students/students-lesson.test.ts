@@ -11,7 +11,8 @@ import { type Block, type Lesson, plainProse } from '../../lesson/lesson.ts';
 import { passageStopsOf } from '../../lesson/passage-stops.ts';
 import { checkLesson } from '../../lesson/read.ts';
 import { widened } from '../passage.ts';
-import { readWithSource, writeStudentsLesson } from './students-lesson.ts';
+import { writeStudentsLesson } from './students-lesson.ts';
+import { readWithSource } from '../../../stored/lessons/for-students.ts';
 
 const FILES = ['lessons', 'src/app/create/editor/gallery'].flatMap((folder) =>
   filesBelow(folder)

@@ -5,7 +5,6 @@ import { missingIds } from '../../lesson/ids/add-ids.ts';
 import { omittedId } from '../../lesson/ids/id.ts';
 import type { Block, Lesson, Step } from '../../lesson/lesson.ts';
 import type { ScannedText } from '../../lesson/parser/parse.ts';
-import { readLesson } from '../../lesson/read.ts';
 import { setupBlockCount, stopOutlinesOf } from '../../lesson/stops.ts';
 import { usedDefinitions } from '../write.ts';
 import { OMITTED, stopTexts, taskText } from './shown-text.ts';
@@ -17,14 +16,6 @@ export interface ReadLesson {
 
 /** The stops that are shown, as `STEP/STOP`, and the steps that must keep their ids, as `STEP`. */
 export type ShownPlaces = ReadonlySet<string>;
-
-/** Rejects with its first error. */
-export async function readWithSource(markdown: string): Promise<ReadLesson> {
-  const parsed = await readLesson(markdown, { keepsSource: true });
-  if (parsed.ok) return { lesson: parsed.lesson, source: parsed.source! };
-  const { line, message } = parsed.problems[0]!;
-  throw new Error(`its lesson has an error in line ${line}: ${message}`);
-}
 
 /** What a passage needs of the front matter. */
 const SETTINGS = [
@@ -138,7 +129,3 @@ export function writeStudentsLesson(read: ReadLesson, shown?: ShownPlaces): stri
   const head = frontMatter(read, shown ? SETTINGS : [...SETTINGS, ...DESCRIPTION]);
   return restore(`${[head, body, ...used].join('\n\n')}\n`);
 }
-
-/** The text of a whole lesson for a link, a page or a site. Rejects with its first error. */
-export const studentsLesson = async (markdown: string): Promise<string> =>
-  writeStudentsLesson(await readWithSource(markdown));

@@ -188,14 +188,14 @@ describe('every lesson may', () => {
     );
   });
   it('drop, delay, duplicate and deliver messages', () => {
-    after(['timeout S1', 'drop RequestVote S1->S2', 'drop all RequestVote'], ['messages under way are 0']);
+    after(['timeout S1', 'drop RequestVote S1->S2', 'drop all RequestVote'], ['messages in flight are 0']);
     after(
       ['timeout S1', 'delay requestvote S1->S2 by 1s', 'wait 20ms'],
       ['S1 is leader', 'S2 is follower', 'term of S2 is 0'],
     );
     after(
       ['timeout S1', 'duplicate message S1->S3', 'deliver RequestVote S1->S3'],
-      ['S3 voted for S1', 'messages under way are 3'],
+      ['S3 voted for S1', 'messages in flight are 3'],
     );
   });
   it('let time pass, with the timers held or running', () => {
@@ -203,7 +203,7 @@ describe('every lesson may', () => {
     after(['release timers', 'wait 2s'], ['leaders are 1', 'election safety']);
     after(
       ['release timers', 'run until leaders are 1', 'hold timers', 'settle', 'wait 2s'],
-      ['messages under way are 0'],
+      ['messages in flight are 0'],
     );
   });
   it('set a state and switch a rule off', () => {
@@ -213,7 +213,7 @@ describe('every lesson may', () => {
       '```',
       '```check',
       'log of S1 S2 is 1 2',
-      'commit of S2 is 1',
+      'commitIndex of S2 is 1',
       '```',
     );
     expect(complaints(small('```given', 'S7 follower term 1 :', '```'))).toEqual([

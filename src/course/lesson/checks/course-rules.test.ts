@@ -53,7 +53,7 @@ it.each([
   'not S1 is up',
   'beside: S1 is up and S2 is up',
   'messages in flight are 0',
-  'messages under way are 3',
+  'messages in flight are 3',
   'crashes were 5',
 ])('rejects the filler "%s"', (claim) => {
   expect(problems(sample.replace('leaders are 2', claim))).toEqual([`"${claim}" does not test this option`]);

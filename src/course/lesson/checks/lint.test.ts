@@ -31,7 +31,7 @@ describe('lint hints', () => {
 
   it('name a panel that the protocol lacks', () => {
     expect(hints(step('a', act, ' show=logs,machine') + notes)).toEqual([]);
-    for (const attribute of [' show=logs,slots', ' focus=slots'])
+    for (const attribute of [' show=logs,certificates', ' focus=certificates'])
       expect(hints(step('a', act, attribute) + notes)).toEqual([
         '12: Raft has no panel "certificates", so it is left out',
       ]);
@@ -90,7 +90,7 @@ describe('lint hints', () => {
     expect(hints(step('a') + notes, { nodes: '10' })).toEqual([
       expect.stringMatching(/^1: 10 nodes are too many/),
     ]);
-    expect(hints(step('a', act, ' show=stage,logs') + notes, { nodes: '8' })).toEqual([
+    expect(hints(step('a', act, ' show=network,logs') + notes, { nodes: '8' })).toEqual([
       expect.stringMatching(/^1: 8 nodes with logs/),
     ]);
     expect(hints(step('a') + notes, { nodes: '8' })).toEqual([]);

@@ -23,7 +23,7 @@ export function withResetHint(
     const opening = block?.kind === 'do' ? block.lines[0] : undefined;
     if (block?.kind !== 'do' || !opening) continue;
     // This step already resets, so earlier steps cannot matter.
-    if (opening.text.replace('begin again', 'reset') === text) return problems;
+    if (opening.text === text) return problems;
     const begun = { ...block, lines: [{ ...opening, text }, ...block.lines] };
     const step = { ...steps[i]!, blocks: blocks.map((other) => (other === block ? begun : other)) };
     if (problemsOf({ ...lesson, steps: steps.with(i, step) }).some(({ line }) => line < next)) continue;

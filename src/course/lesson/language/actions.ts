@@ -31,6 +31,7 @@ export interface Verb {
   play(driver: ScriptDriver, args: Readonly<Record<string, unknown>>, context: VerbContext): void;
 }
 
+/** A second pattern is one in which lessons of the course are written. Their scripts' hashes depend on it. */
 const verb = <A>(
   pattern: string | readonly [pattern: string, ...aliases: string[]],
   says: string,
@@ -157,7 +158,7 @@ export const SCRIPT_FORMS: { readonly [Kind in Action['kind']]: ScriptForm<Actio
   command: {
     verbs: [
       verb<OnNode & { text: string }>(
-        ['submit {text} to {node}', 'tell {node} {text}'],
+        'submit {text} to {node}',
         'The node receives this command.',
         (driver, { node, text }) => driver.perform({ kind: 'command', node, command: text }),
       ),
@@ -192,7 +193,7 @@ export const SCRIPT_FORMS: { readonly [Kind in Action['kind']]: ScriptForm<Actio
   again: {
     verbs: [
       verb(
-        ['reset', 'begin again'],
+        'reset',
         'Resets all nodes and discards messages in flight. Byzantine nodes stay Byzantine.',
         (driver) => driver.perform({ kind: 'again' }),
       ),

@@ -49,7 +49,6 @@ export function genericClaims(protocol: Protocol): readonly ClaimSpec[] {
     },
     {
       pattern: 'messages in flight are {number}',
-      aliases: ['messages under way are {number}'],
       says: 'messages in flight are 0',
       test: ({ world }, { number }) =>
         world.inFlight.length === number || `there are ${world.inFlight.length}`,

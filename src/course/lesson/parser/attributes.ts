@@ -29,9 +29,7 @@ export function readAttributes(
     /#(\S+)|([^\s=]+)=(?:"([^"]*)"|[“”„«"‘'](.*?)[”“»"’'](?=\s*$|\s+(?:#|\w+=))|(\S*(?:(?:(?<=,)\s+|\s+(?=,))[^\s=#]+(?!\S))*))|\S+/g,
   )) {
     const at = column + found.index;
-    const [whole, hash, written, quoted, curly, bare] = found;
-    // An older spelling.
-    const name = written === 'eyes' ? 'viewpoint' : written;
+    const [whole, hash, name, quoted, curly, bare] = found;
     if (hash !== undefined) {
       if (id) report(line, at, `this has two ids, "${id.value}" and "${hash}"`, 'remove one');
       id = { value: hash, column: at };

@@ -16,10 +16,6 @@ export const fenceKind = (name: string | null | undefined): FenceKind | undefine
 const LITERAL =
   /^(text|txt|plain|plaintext|pseudo|pseudocode|markdown|md|go|d|dot|dos|io|docker|dockerfile|tasm)$/i;
 
-/** The actions and claims that 0.8.0 did not have. It displayed a block of them as code, so they only cause a warning. */
-const LATER_VOCABULARY =
-  /(^|[>:(]|\b(not|and|or) )\s*((pause|resume|clock of|slow|leave out) |stop\s*(#|$))|\b(syncing|highest token of|is paused|is one of|was elected|won the same term|waits for votes|of a leader is|latest committed write|read was stale|stores|was given a command|skipped a duplicate|a request in flight|(pending request|queued requests) of|sends its requests|got the latest reply|lose messages of crashed nodes|run the new view|completed with|the latest view has|[CP]\d* is (committed|aborted)$|sequentially consistent|(switch (on|off) \S+|is on) at|entry \d+ of \S+ has term)\b/i;
-
 /** Reports a code block that was probably meant as a block of the lesson language. */
 export function reportMisnamed(code: Code, { source, matcher, report, notice }: ParseContext): void {
   const line = code.position?.start.line ?? 1;
@@ -36,7 +32,7 @@ export function reportMisnamed(code: Code, { source, matcher, report, notice }: 
     return;
   }
   const word = /[a-z]+/i.exec(name)?.[0].toLowerCase() ?? '';
-  // Released lessons may display code under a name that resembles `figure`, such as `fixture`.
+  // A lesson may display code under a name that resembles `figure`, such as `fixture`.
   const reserved = kinds.filter((kind) => kind !== 'figure' && kind !== 'challenge');
   const suggestion = word === '' ? undefined : didYouMean(word.replace(/ion$/, ''), reserved);
   const isScript = (text: string): boolean =>
@@ -52,7 +48,7 @@ export function reportMisnamed(code: Code, { source, matcher, report, notice }: 
   const isLikely = (evidence: readonly string[]): boolean =>
     suggestion !== undefined || evidence.length * 4 > lines.length;
   if (!isLikely(script)) return;
-  const say = isLikely(script.filter((text) => !LATER_VOCABULARY.test(text))) ? report : notice;
+  const say = isLikely(script.filter((text) => !matcher.mayBeCode(text))) ? report : notice;
   say(
     line,
     column,

@@ -15,13 +15,13 @@ const passagesOf = ({ steps }: Lesson) =>
   steps[0]!.blocks.flatMap((block) => (block.kind === 'prose' ? block.prose : []));
 
 it.each([
-  ['Text. {focus=slots}', undefined],
-  ['Text. {#a focus=slots}', 'a'],
-  ['Text. {focus=slots #a}', 'a'],
-  ['Text. {focus=slots} {#a}', 'a'],
-  ['Text. {#a} {focus=slots}', 'a'],
-  ['Text. {#a}\n\n{focus=slots}', 'a'],
-  ['Text. {focus=slots} => settle', undefined],
+  ['Text. {focus=certificates}', undefined],
+  ['Text. {#a focus=certificates}', 'a'],
+  ['Text. {focus=certificates #a}', 'a'],
+  ['Text. {focus=certificates} {#a}', 'a'],
+  ['Text. {#a} {focus=certificates}', 'a'],
+  ['Text. {#a}\n\n{focus=certificates}', 'a'],
+  ['Text. {focus=certificates} => settle', undefined],
 ])('reads the picture of a stop in %j', (text, id) => {
   const passages = passagesOf(read(`## One\n\n${text}\n`));
   expect(passages.map((passage) => [passage.focus, passage.id])).toEqual([['certificates', id]]);
@@ -50,7 +50,7 @@ it('shows the named panels if the step lists none', () => {
 });
 
 it('leaves the script hash alone, and survives the addition of ids', () => {
-  const text = '## One {focus=logs}\n\nText. {focus=stage}\n=> elect S1\n';
+  const text = '## One {focus=logs}\n\nText. {focus=network}\n=> elect S1\n';
   const lesson = read(text);
   expect(lesson.script).toBe(read('## One\n\nText.\n=> elect S1\n').script);
   expect(passagesOf(read(addIds(text, lesson)))).toMatchObject([{ id: 'elect-s1', focus: 'network' }]);
@@ -59,13 +59,13 @@ it('leaves the script hash alone, and survives the addition of ids', () => {
 it.each([
   ['## One {focus=lgos}\n\nText.', 1, 'unknown picture "lgos"', 'logs'],
   [
-    '## One\n\nText. {focus=rules}',
+    '## One\n\nText. {focus=algorithm}',
     3,
-    '"rules" cannot be the main picture',
+    '"algorithm" cannot be the main picture',
     'use one of: network sequence certificates',
   ],
   [
-    '## One {show=stage,logs}\n\nText. {focus=slots}',
+    '## One {show=network,logs}\n\nText. {focus=certificates}',
     3,
     'the main picture is "certificates", but the step does not show it',
     'add certificates to show= in line 1',
@@ -76,15 +76,5 @@ it.each([
   expect(parseLesson(text)).toMatchObject({
     ok: false,
     problems: [{ line, message, hint: expect.stringContaining(hint) as string }],
-  });
-});
-
-it('accepts the earlier names of panels', () => {
-  const { steps } = read(
-    '## One {show=stage,slots,progress,heard,scope,rules,score focus=places}\n\nText.\n',
-  );
-  expect(steps[0]).toMatchObject({
-    show: ['network', 'certificates', 'quorum-progress', 'received', 'signal', 'algorithm', 'space-time'],
-    focus: 'certificates',
   });
 });

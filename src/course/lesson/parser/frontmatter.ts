@@ -7,6 +7,7 @@ import { type Beside, type Lesson, type Level, LEVELS } from '../lesson.ts';
 import type { Report } from '../problem.ts';
 import { readYaml, type YamlReader, type YamlValue } from './yaml-reader.ts';
 import { readWeakeningLabels } from './weakening-labels.ts';
+import type { Leniency } from './script-match.ts';
 
 /** A lesson without its steps. Omitted fields that are derived from the steps are empty or 0. */
 export type FrontMatter = Omit<Lesson, 'steps'> & { readonly hide: readonly WrittenName[] };
@@ -17,6 +18,7 @@ export interface ParseOptions {
   readonly protocols?: readonly string[];
   /** Protocols whose vocabulary identifies actions with damaged markup. */
   readonly loaded?: readonly Protocol[];
+  readonly leniency?: Leniency;
   /** Ids of syllabus items. */
   readonly teaches?: readonly string[];
   /** The result has the text that was read. */

@@ -53,7 +53,7 @@ const optionsWith = (...emphasis: NonNullable<Options['extensions']>): Options =
 const options = optionsWith(cjkFriendlyExtension(), gfmStrikethroughCjkFriendly({ singleTilde: false }));
 const strictOptions = optionsWith(gfmStrikethrough({ singleTilde: false }));
 
-/** Parses Markdown with CommonMark's own rules for emphasis, as versions up to 1.0.0 did. */
+/** Parses Markdown with CommonMark's own rules for emphasis. */
 export const parseStrictMarkdown = (text: string): Root => fromMarkdown(text, strictOptions);
 
 /** Parses Markdown. */

@@ -23,7 +23,7 @@ cluster:
   timeouts: { S1: [200, 300] }
 ---
 
-## Everyone agrees {#start time=1m show=stage,logs fig="Peace."}
+## Everyone agrees {#start time=1m show=network,logs fig="Peace."}
 
 Three servers, one [[leader]], and *one* entry, \`x=1\`.
 More in [the paper](https://raft.github.io).
@@ -48,8 +48,8 @@ leader of term 1 is S1
 \`\`\`predict pick=one
 S1 is cut off. Does it commit
 the next write?
-- [ ] Yes.  := commit of S1 is 2 ; because it is the leader
-- [x] No.   := commit of S1 is 1
+- [ ] Yes.  := commitIndex of S1 is 2 ; because it is the leader
+- [x] No.   := commitIndex of S1 is 1
       because one of three is no majority
 Why: Only a majority commits.
 \`\`\`
@@ -148,12 +148,12 @@ describe('a lesson', () => {
       options: [
         {
           right: false,
-          claim: { line: 43, column: 16, text: 'commit of S1 is 2' },
+          claim: { line: 43, column: 16, text: 'commitIndex of S1 is 2' },
           because: [{ text: 'it is the leader' }],
         },
         {
           right: true,
-          claim: { text: 'commit of S1 is 1' },
+          claim: { text: 'commitIndex of S1 is 1' },
           because: [{ text: 'one of three is no majority' }],
         },
       ],
@@ -239,7 +239,7 @@ describe('error reporting', () => {
     ],
     ['time=1m', 'tiem=1m', 'f:18:28  unknown attribute "tiem"   hint: did you mean "time"?'],
     ['time=1m', 'time=soon', 'f:18:28  "soon" is not a duration   hint: write time=90s or time=2m'],
-    ['show=stage,logs', 'show=stage,lgos', 'f:18:36  unknown panel "lgos"   hint: did you mean "logs"?'],
+    ['show=network,logs', 'show=network,lgos', 'f:18:36  unknown panel "lgos"   hint: did you mean "logs"?'],
     [
       '## Alone',
       '### Alone',
@@ -266,7 +266,7 @@ describe('error reporting', () => {
     ],
     ['- [ ] Yes.', '- [?] Yes.', 'f:43:1  "[?]" is not a checkbox   hint: write [ ] or [x]'],
     [
-      'commit of S1 is 2 ; because it is the leader',
+      'commitIndex of S1 is 2 ; because it is the leader',
       '',
       'f:43:7  the claim after := is missing   hint: add one, or remove :=',
     ],

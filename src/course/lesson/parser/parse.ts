@@ -87,6 +87,12 @@ const protocolsOf = ({ protocol, beside }: Pick<FrontMatter, 'protocol' | 'besid
   ...(beside ? [beside.protocol] : []),
 ];
 
+export const declaredNodes = ({ cluster, beside }: Pick<Lesson, 'cluster' | 'beside'>): readonly string[] => [
+  ...cluster.nodes,
+  ...cluster.clients,
+  ...(beside?.nodes ?? []),
+];
+
 /** The ids of the protocols in the front matter, so that they can be loaded before the lesson is parsed. */
 export function protocolsNamedIn(markdown: string, known: ParseOptions): readonly string[] {
   const text = normalizeText(markdown);
@@ -110,11 +116,7 @@ function read(
   const { yaml, firstLine, body } = splitFrontMatter(text.split('\n'), report);
   const { hide, ...head } = readFrontMatter(yaml, firstLine, known, report);
   const protocols = (known.loaded ?? []).filter(({ id }) => protocolsOf(head).includes(id));
-  const matcher = scriptMatcher(protocols, [
-    ...head.cluster.nodes,
-    ...head.cluster.clients,
-    ...(head.beside?.nodes ?? []),
-  ]);
+  const matcher = scriptMatcher(protocols, declaredNodes(head), known.leniency);
   const { source, actions } = scan(body, { report, notice, matcher });
   const tree = parseMarkdown(source.join('\n'));
   const definitions = definitionsIn(tree);

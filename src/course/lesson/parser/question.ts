@@ -92,7 +92,7 @@ export function readPrediction(
   return whole;
 }
 
-/** Versions up to 1.0.0 showed the asterisks of some Chinese emphasis, and saved answers have ids that include them. */
+/** An id is derived from the text as CommonMark reads it, which leaves the asterisks of some Chinese emphasis. Saved answers have these ids. */
 function idTextOf(lines: readonly string[], context: ParseContext): Pick<Option, 'idText'> {
   const text = lines.join(' ');
   if (!/[*_~]/.test(text) || !/[\u2e80-\uffef]/.test(text)) return {};

@@ -1,7 +1,7 @@
-/** The names that lessons use for panels and moves. Older spellings are still accepted. */
+/** The names that lessons use for panels and moves. */
 import { type MoveKind, moveKinds } from '../language/actions.ts';
 import type { Panel } from '../lesson.ts';
-import { currentPanelName, panels, type Picture, pictures } from '../picture.ts';
+import { panels, type Picture, pictures } from '../picture.ts';
 
 /** A set of ids with their spellings. */
 interface Spellings<Id> {
@@ -12,17 +12,17 @@ interface Spellings<Id> {
 
 const spellings = <Id extends string>(
   ids: readonly Id[],
-  current: (word: string) => string,
+  current = (word: string): string => word,
 ): Spellings<Id> => ({
   names: ids,
   idOf: (word) => ids.find((id) => id === current(word.toLowerCase())),
 });
 
-export const panelSpellings: Spellings<Panel> = spellings(panels, currentPanelName);
+export const panelSpellings: Spellings<Panel> = spellings(panels);
 
 export const pictureSpellings: Spellings<Picture> = spellings<Picture>(
   pictures.filter((id) => id !== 'argument'),
-  (word) => (word === 'space-time' ? 'sequence' : currentPanelName(word)),
+  (word) => (word === 'space-time' ? 'sequence' : word),
 );
 
 const MOVE_NAMES: Partial<Record<MoveKind, string>> = {

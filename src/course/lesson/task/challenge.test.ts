@@ -4,12 +4,13 @@ import { expect, it } from 'vitest';
 import { raft } from '../../../protocols/raft/raft.ts';
 import { plainProse } from '../lesson.ts';
 import { printedSteps } from '../printed.ts';
-import { checkLesson, readLesson } from '../read.ts';
+import { checkLesson } from '../read.ts';
+import { restoreLessonFile } from '../../../stored/lessons/restore-lesson.ts';
 
 const SAMPLE = /^(## Can two[^]*?)\n````/m.exec(readFileSync('docs/write-lesson.md', 'utf8'))![1]!;
 
 async function problemsOf(text: string) {
-  const parsed = await readLesson(text);
+  const parsed = await restoreLessonFile(text);
   return (parsed.ok ? checkLesson(parsed.lesson, raft, undefined) : parsed).problems.map(
     ({ message, hint }) => `${message}; ${hint}`,
   );
@@ -65,14 +66,16 @@ it.each([
 });
 
 it('still shows a block of code that is named challenge', async () => {
-  const parsed = await readLesson('## A\n\nTry:\n\n```challenge\nfind(bug)\n```\n\n> [!headline] Try it.\n');
+  const parsed = await restoreLessonFile(
+    '## A\n\nTry:\n\n```challenge\nfind(bug)\n```\n\n> [!headline] Try it.\n',
+  );
   expect(parsed.ok && parsed.lesson.steps[0]!.blocks).toMatchObject([
     { prose: [{}, { kind: 'code', code: 'find(bug)' }] },
   ]);
 });
 
 it('is printed as the problem, a solution and the rule', async () => {
-  const parsed = await readLesson(SAMPLE);
+  const parsed = await restoreLessonFile(SAMPLE);
   const parts = parsed.ok ? printedSteps(parsed.lesson, ['The moves.'])[0]! : [];
   expect(
     parts

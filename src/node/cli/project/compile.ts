@@ -9,7 +9,7 @@ import { decodeText } from '../../../course/lesson/files/decode.ts';
 import { isOwn } from '../../../course/lesson/ids/id.ts';
 import type { Lesson } from '../../../course/lesson/lesson.ts';
 import { type Problem, problemAt, problemLine } from '../../../course/lesson/problem.ts';
-import { checkLesson, readLesson } from '../../../course/lesson/read.ts';
+import { checkLesson } from '../../../course/lesson/read.ts';
 import { protocolCalled } from '../../../protocols/index.ts';
 import { EXIT, InputError } from '../command.ts';
 import { openLesson } from '../lesson-file.ts';
@@ -26,6 +26,7 @@ import { checkLecture } from '../check-lecture.ts';
 import { type LectureSource, lecturesAmong, withContentNames } from '../lecture-file.ts';
 import { lectureForStudents, lessonForStudents } from './for-students.ts';
 import { SETTINGS_FILE } from '../../files/folders.ts';
+import { restoreLessonFile } from '../../../stored/lessons/restore-lesson.ts';
 
 const Settings = v.pipe(
   v.string(),
@@ -109,7 +110,7 @@ async function addLesson(project: Project, file: string): Promise<void> {
   const opened = await openLesson(file);
   if (!opened.ok) throw new InputError(opened.why);
   if (opened.warning !== undefined) project.warnings.push(opened.warning);
-  const parsed = await readLesson(opened.text);
+  const parsed = await restoreLessonFile(opened.text);
   project.warnings.push(...lines([...parsed.notices, ...parsed.warnings]));
   if (!parsed.ok) throw new InputError(lines(parsed.problems).join('\n'));
   // A prerequisite may be a built-in lesson that has since been merged into another.

@@ -3,18 +3,18 @@ import type { Lecture } from '../../../course/lecture/lecture.ts';
 import { isPdfName } from '../../../course/lecture/pages.ts';
 import { deckPagesOf } from '../../../course/lecture/second-screen.ts';
 import { type StudentsCopy, studentsCopy } from '../../../course/lecture/students/students-copy.ts';
-import { studentsLesson } from '../../../course/lecture/students/students-lesson.ts';
 import type { Lesson } from '../../../course/lesson/lesson.ts';
-import { readLesson } from '../../../course/lesson/read.ts';
 import type { CheckedLecture } from '../check-lecture.ts';
 import { copyPages, readPdfPages } from '../pdf-pages.ts';
+import { readWithSource, studentsLesson } from '../../../stored/lessons/for-students.ts';
+import { restoreLessonFile } from '../../../stored/lessons/restore-lesson.ts';
 
 export async function lessonForStudents(
   { after }: Lesson,
   original: string,
 ): Promise<{ readonly lesson: Lesson; readonly markdown: string }> {
   const markdown = await studentsLesson(original);
-  const parsed = await readLesson(markdown);
+  const parsed = await restoreLessonFile(markdown);
   if (!parsed.ok) throw new Error(`its students' copy cannot be read: ${parsed.problems[0]!.message}`);
   return { lesson: { ...parsed.lesson, ...(after && { after }) }, markdown };
 }
@@ -26,6 +26,7 @@ export const lectureForStudents = (
   keepsNotes: boolean,
 ): Promise<StudentsCopy> =>
   studentsCopy(lecture, {
+    read: readWithSource,
     placesOf: ({ id }) => Promise.resolve(places.get(id)),
     decks: {
       keepsNotes,

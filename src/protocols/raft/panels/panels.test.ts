@@ -181,7 +181,7 @@ describe('electability', () => {
       'elect S1',
       'settle',
       'write X=3 to S1',
-      'rep S1 -> S2',
+      'replicate S1 -> S2',
       'crash S3',
       'partition S1 S2 S5 | S4',
     ];
@@ -212,7 +212,7 @@ describe('the vote and replication tallies', () => {
     const joint = begun(5, { voters: 3, catchUp: false });
     played(joint, 'elect S1', 'settle', 'write X=3 to S1', 'settle', 'beat S1', 'settle');
     const [, page] = pagesIn(
-      played(joint, 'change members to S3 S4 S5 at S1', 'rep S1 -> S3', 'drop all', 'timeout S3'),
+      played(joint, 'change members to S3 S4 S5 at S1', 'replicate S1 -> S3', 'drop all', 'timeout S3'),
     );
     expect(page).toMatchObject({
       node: 'S3',
@@ -229,7 +229,7 @@ describe('the vote and replication tallies', () => {
 
   it('show uncommitted entries, including old-term entries on a majority', () => {
     const run = begun(5);
-    const w = played(run, 'elect S1', 'settle', 'write Y=1 to S1', 'rep S1 -> S2');
+    const w = played(run, 'elect S1', 'settle', 'write Y=1 to S1', 'replicate S1 -> S2');
     expect(pagesIn(w)).toMatchObject([
       {
         node: 'S1',
@@ -246,8 +246,8 @@ describe('the vote and replication tallies', () => {
         'drop all',
         'elect S1 with S2 S3',
         'drop all',
-        'rep S1 -> S2',
-        'rep S1 -> S3',
+        'replicate S1 -> S2',
+        'replicate S1 -> S3',
       ),
     );
     expect(page).toMatchObject({ tone: 'bad', tallies: [{ responses: [{}, {}, {}] }] });

@@ -5,6 +5,7 @@ import type { DeckAccess } from '../../../../course/lecture/students/students-de
 import { keptStops, loadPassage } from '../content/load-passage.ts';
 import { type Deck, READER_VERSION } from '../decks/deck.ts';
 import { loadResource } from '../decks/pdf-resources.ts';
+import { readWithSource } from '../../../../stored/lessons/for-students.ts';
 
 const accessTo = (decks: readonly Deck[], keepsNotes: boolean): DeckAccess => ({
   keepsNotes,
@@ -24,6 +25,7 @@ export async function forStudents(
   keepsPdfNotes = false,
 ): Promise<{ readonly text: string; readonly decks: readonly Deck[] }> {
   const { text, decks } = await studentsCopy(lecture, {
+    read: readWithSource,
     placesOf: async (item) => keptStops(await loadPassage(item, lecture.lessons)).map(({ place }) => place),
     decks: accessTo(originals, keepsPdfNotes),
   });
