@@ -32,7 +32,7 @@ export const plainId = (id: string): string => id.split(/[.~]/, 1)[0]!;
 /** The edition that an id names, if any. */
 export const editionIn = (id: string): string | undefined => /^[^.~]*\.([^~]+)/.exec(id)?.[1];
 
-/** The id of a lesson as a release had it, such as `raft-peace.0.9.0`. */
+/** The id of a lesson as a release had it, which is `LESSON.RELEASE`. */
 export const editionId = (id: string, release: string): string =>
   id.replace(/^[^~]*/, `${plainId(id)}.${release}`);
 
