@@ -83,7 +83,7 @@ function delayOf(options: Options, requests = 2): number {
   for (let n = 0; n < requests; n++) {
     from = latest(run).world.now;
     say(run, 'ask C1 to write x at S1');
-    say(run, `run until answers of C1 are ${n + 1}`);
+    say(run, `run until replies to C1 are ${n + 1}`);
   }
   return latest(run).world.now - from;
 }

@@ -15,7 +15,6 @@ import {
 } from '../../../tools/release/test-support.ts';
 import type { WhyFixture } from '../../../tools/release/why-links.ts';
 import { answerTo } from '../../playback/explanation/answers/questions.ts';
-import { openingPlayer } from '../../playback/lab/open-run.ts';
 import { addressOf, type LessonRoute } from '../links/open-lesson.ts';
 import { namesMoment } from '../../playback/links/route.ts';
 import { atOnce } from '../../simulator/drivers/replay.ts';
@@ -25,6 +24,7 @@ import type { LessonPlayer } from '../../playback/player/lesson-player.ts';
 import type { ReleasedLesson } from '../../../tools/release/scripts.ts';
 import { currentStop } from '../ids/redirects.ts';
 import { isOnScript } from '../../../tools/testing/players.ts';
+import { restoreLabLink } from '../links/lab-link.ts';
 
 function byLesson(release: string) {
   const groups = new Map<string, LinkFixture[]>();
@@ -132,7 +132,7 @@ it.each(releases)('lab links of %s open the same moment', (release) => {
   const different = links.flatMap(([link, seen]) => {
     const route = routeOf(link);
     if (route.page !== 'lab') return [link];
-    const { player, warnings } = atOnce(openingPlayer(protocols[route.protocol]!, route));
+    const { player, warnings } = atOnce(restoreLabLink(protocols[route.protocol]!, route));
     // In this run of Tangaroa, retries from before an election counted against the new leader.
     const isRecounted = release === '08e4688c' && route.protocol === 'tangaroa' && route.at === 229;
     const isFine =
@@ -154,7 +154,7 @@ it.each(releasesWith('why-links'))(
       const route = routeOf(link);
       const { player, warnings } =
         route.page === 'lab'
-          ? atOnce(openingPlayer(protocols[route.protocol]!, route))
+          ? atOnce(restoreLabLink(protocols[route.protocol]!, route))
           : await openLink(link).then(({ lessonPlayer, warning }) => ({
               player: lessonPlayer.player,
               warnings: [warning],

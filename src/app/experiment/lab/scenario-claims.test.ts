@@ -10,6 +10,7 @@ import { allProtocols } from '../../../protocols/index.ts';
 import { atOnce } from '../../../simulator/drivers/replay.ts';
 import { advance, forkRun, latest, type Run } from '../../../simulator/drivers/run.ts';
 import { type LabRoute, openingLab } from './open-lab.ts';
+import { withLinkedSeed } from '../../../stored/links/lab-link.ts';
 
 const messagesSent = (run: Run): number =>
   latest(run)
@@ -76,5 +77,5 @@ it.each([
   ['?seed=6&at=41&rev=6', 6],
 ])('opens split-vote%s with seed %i, so that a link to a run keeps it', (query, seed) => {
   const route = readRoute(`#/lab/raft/split-vote${query}`) as LabRoute;
-  expect(openRun(protocols.raft!, route).seed).toBe(seed);
+  expect(openRun(protocols.raft!, withLinkedSeed(protocols.raft!, route)).seed).toBe(seed);
 });
