@@ -1,5 +1,5 @@
 /** Lists the actions and faults that are possible in a state, for drivers to choose from. */
-import { type Action, arrivalOrLoss, hasRole } from './action.ts';
+import { type Action, hasRole } from './action.ts';
 import type { Forgery } from './adversary.ts';
 import { fingerprintOf } from './fingerprint.ts';
 import { isActive, isPaused, isWaiting } from './node-faults.ts';
@@ -13,7 +13,9 @@ export function enabled(world: World): readonly Action[] {
   const hasPause = world.nodes.some(isPaused);
   for (const message of world.inFlight) {
     if (hasPause && isWaiting(world, message)) continue;
-    actions.push(arrivalOrLoss(message));
+    actions.push(
+      message.lost === '' ? { kind: 'deliver', message: message.id } : { kind: 'lose', message: message.id },
+    );
   }
   for (const node of world.nodes) {
     if (isPaused(node)) continue;
@@ -174,8 +176,10 @@ export function due(world: World): { readonly at: number; readonly action: Actio
     }
   }
   const message = hasPause ? nextAroundPause(world) : world.inFlight[0];
-  if (message && message.endsAt <= at)
-    return { at: Math.max(message.endsAt, world.now), action: arrivalOrLoss(message) };
+  if (message && message.endsAt <= at) {
+    const kind = message.lost === '' ? 'deliver' : 'lose';
+    return { at: Math.max(message.endsAt, world.now), action: { kind, message: message.id } };
+  }
   return node === undefined
     ? undefined
     : { at: Math.max(at, world.now), action: { kind: 'fire', node, timer } };
