@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { formatVersionOf, type FrontMatter, frontMatterFields, itemFields } from './fields.ts';
+import { formatVersionOf, type LectureFrontMatter, frontMatterFields, itemFields } from './fields.ts';
 import { emptyLecture, FORMAT_VERSION, type Lecture, type LectureItem, newItem } from './lecture.ts';
 import { mergeLectures } from './merge.ts';
 import { parseLecture } from './parse.ts';
@@ -22,7 +22,7 @@ const step: LectureItem = {
   notes: 'Some notes',
 };
 const slide: LectureItem = { ...newItem('slide'), id: 'slide', layout: 'image' };
-const frontMatter: FrontMatter = {
+const frontMatter: LectureFrontMatter = {
   id: 'own-id',
   title: 'A title',
   description: 'A description',

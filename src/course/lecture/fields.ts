@@ -133,7 +133,7 @@ const ITEM_FIELDS: { readonly [Name in keyof LectureItem]-?: ItemField<NonNullab
 };
 
 /** The fields of a lecture that its front matter holds. */
-export type FrontMatter = Omit<Lecture, 'items' | 'definitions' | 'lessons'>;
+export type LectureFrontMatter = Omit<Lecture, 'items' | 'definitions' | 'lessons'>;
 
 const trimmedText = (name: string): NamedValue<string> => ({
   name,
@@ -147,7 +147,7 @@ const credit = (name: string): FrontMatterField<string> => ({
 });
 
 const FRONT_MATTER_FIELDS: {
-  readonly [Name in keyof FrontMatter]-?: FrontMatterField<NonNullable<FrontMatter[Name]>>;
+  readonly [Name in keyof LectureFrontMatter]-?: FrontMatterField<NonNullable<LectureFrontMatter[Name]>>;
 } = {
   id: {
     students: 'same',
@@ -174,7 +174,7 @@ const FRONT_MATTER_FIELDS: {
 export const itemFields = Object.entries(ITEM_FIELDS) as readonly [keyof LectureItem, ItemField<unknown>][];
 
 export const frontMatterFields = Object.entries(FRONT_MATTER_FIELDS) as readonly [
-  keyof FrontMatter,
+  keyof LectureFrontMatter,
   FrontMatterField<unknown>,
 ][];
 
@@ -199,4 +199,4 @@ export const itemVersionOf = (item: LectureItem): number => versionOf(itemFields
 
 /** The lowest format version that can hold a lecture. Earlier releases then open what they can show, and refuse the rest clearly. */
 export const formatVersionOf = (lecture: Lecture): number =>
-  Math.max(versionOf<FrontMatter>(frontMatterFields, lecture), ...lecture.items.map(itemVersionOf));
+  Math.max(versionOf<LectureFrontMatter>(frontMatterFields, lecture), ...lecture.items.map(itemVersionOf));

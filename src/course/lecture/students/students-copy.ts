@@ -2,7 +2,7 @@
 import { messageOf } from '../../../engine/words.ts';
 import { budgets } from '../../lesson/budgets.ts';
 import { passageStopsOf } from '../../lesson/passage-stops.ts';
-import { type FrontMatter, frontMatterFields, sharedFields } from '../fields.ts';
+import { type LectureFrontMatter, frontMatterFields, sharedFields } from '../fields.ts';
 import { emptyLecture, isFromLesson, type Lecture, type LectureItem } from '../lecture.ts';
 import { rangeOf } from '../passage.ts';
 import { findEditedStep, findStep } from '../targets.ts';
@@ -93,7 +93,10 @@ export async function studentsCopy(lecture: Lecture, access: CopyAccess): Promis
       writeStudentsLesson(passages[0]!.read, new Set(passages.flatMap(({ places }) => places))),
     ]),
   );
-  const frontMatter = { ...emptyLecture(''), ...sharedFields<FrontMatter>(frontMatterFields, lecture) };
+  const frontMatter = {
+    ...emptyLecture(''),
+    ...sharedFields<LectureFrontMatter>(frontMatterFields, lecture),
+  };
   // Only the images that the items use are written.
   return { text: writeLecture({ ...frontMatter, definitions: lecture.definitions, items, lessons }), decks };
 }

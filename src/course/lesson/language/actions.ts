@@ -55,7 +55,7 @@ interface OnMessage extends OnLink {
 }
 
 /** What the lines for an action need to know of the state in which it is taken. */
-export interface LineContext {
+interface ActionContext {
   /** Its message, as in `Vote S1 -> S2`. */
   readonly message: string;
   /** Whether that is the last of several such messages. */
@@ -67,7 +67,7 @@ export interface LineContext {
 export interface ScriptForm<A> {
   readonly verbs: readonly Verb[];
   /** Lines that may express the action, simplest first. Without one, a run that has it cannot become a lesson. */
-  lines?(action: A, context: LineContext): readonly string[];
+  lines?(action: A, context: ActionContext): readonly string[];
   /** The word of `only=` that allows it. Without one, no task does. */
   readonly move?: MoveKind;
   /** A `your move` line can hand it to the reader. */
@@ -76,7 +76,7 @@ export interface ScriptForm<A> {
 
 const onNode = ({ kind, node }: OnNode & Pick<Action, 'kind'>): readonly string[] => [`${kind} ${node}`];
 
-function onLinks({ kind, links = [] }: ActionOf<'cut' | 'heal'>, context: LineContext): readonly string[] {
+function onLinks({ kind, links = [] }: ActionOf<'cut' | 'heal'>, context: ActionContext): readonly string[] {
   if (!links[0]) return [kind];
   return links.length === 1
     ? [`${kind} ${links[0].join(' -> ')}`]
