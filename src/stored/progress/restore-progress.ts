@@ -1,31 +1,32 @@
-/** The door for the progress that a browser has saved. Every page loads it. */
-import * as v from 'valibot';
+/** The door for the progress that a browser has saved. Every page loads it, so it does without the library for schemas. */
 import { movedLessons, renamedLessons } from '../ids/moved-lessons.ts';
 
-/** Earlier releases did not save such a field, and damage to it does not cost the record. */
-const later = <Schema extends v.GenericSchema>(field: Schema) => v.fallback(v.optional(field), undefined);
-
-const fields = {
+/** Progress in one lesson. The optional fields are missing from earlier releases' records. */
+export interface Progress {
   /** The index of the furthest step reached, as of the last visit, and its id. */
-  furthest: v.pipe(v.number(), v.integer()),
-  step: later(v.string()),
+  readonly furthest: number;
+  readonly step?: string | undefined;
   /** The ids of the steps that have been on screen. */
-  seen: later(v.array(v.string())),
-  done: v.boolean(),
+  readonly seen?: readonly string[] | undefined;
+  readonly done: boolean;
   /** The address last visited, and when, in ms since 1970. */
-  at: later(v.string()),
-  when: later(v.number()),
-};
-
-/** Fields that a later version adds are kept. */
-const schema = v.looseObject(fields);
-
-/** Progress in one lesson. */
-export type Progress = Readonly<v.InferOutput<v.ObjectSchema<typeof fields, undefined>>>;
+  readonly at?: string | undefined;
+  readonly when?: number | undefined;
+}
 
 type ByLesson = Readonly<Record<string, Progress>>;
 
-export const isProgress = (value: unknown): value is Progress => v.is(schema, value);
+export function isProgress(value: unknown): value is Progress {
+  const { furthest, done } = (value ?? {}) as Partial<Progress>;
+  return Number.isInteger(furthest) && typeof done === 'boolean';
+}
+
+/** Damage to an optional field does not cost the record. */
+const withoutDamage = ({ seen, at, ...rest }: Progress): Progress => ({
+  ...rest,
+  ...(Array.isArray(seen) && { seen: seen as readonly string[] }),
+  ...(typeof at === 'string' && { at }),
+});
 
 /**
  * Progress in today's lessons. One without a record has that of its former name. Of a lesson that was merged into it, it
@@ -33,7 +34,7 @@ export const isProgress = (value: unknown): value is Progress => v.is(schema, va
  */
 export function restoreProgress(stored: ByLesson): ByLesson {
   const all: Record<string, Progress> = Object.fromEntries(
-    Object.entries(stored).map(([lesson, progress]) => [lesson, v.parse(schema, progress)]),
+    Object.entries(stored).map(([lesson, progress]) => [lesson, withoutDamage(progress)]),
   );
   for (const [former, current] of movedLessons) {
     const old = all[former];
