@@ -104,13 +104,20 @@ const RULES = [
 export const respellingsOf = (phrase: string): readonly string[] =>
   RULES.flatMap(([old, current]) => (old.test(phrase) ? phrase.replace(old, current) : []));
 
-/** A line with today's names in the attributes of its heading, block or paragraph. */
+/** An attribute with its value. Code is matched too, so that what it displays is passed over. */
+const ATTRIBUTE = /`[^`]+`|\b(\w+)(\s?[=:]\s?)("[^"]*"|[“”„«‘'].*?[“”»’']|[\w:+-]*(?:\s*,\s*[\w:+-]+)*)/g;
+
+function currentAttribute(whole: string, name: string | undefined, sign: string, value: string): string {
+  if (name === 'eyes') return `viewpoint${sign}${value}`;
+  if (name !== 'show' && name !== 'focus') return whole;
+  return name + sign + value.replace(/[\w-]+/g, (panel) => currentPanelName(panel.toLowerCase()));
+}
+
+/** A line with today's names in its attributes, which follow a fence or a brace. */
 export const withCurrentAttributes = (line: string): string =>
-  line
-    .replace(/\beyes(?=\s?[=:])/, 'viewpoint')
-    .replace(/(?<=\b(?:show|focus)\s?[=:]\s?)(["“”„«‘'].*?["“”»’']|[\w:+-]+(\s*,\s*[\w:+-]+)*)/gi, (list) =>
-      list.replace(/[\w-]+/g, (name) => {
-        const current = currentPanelName(name.toLowerCase());
-        return current === name.toLowerCase() ? name : current;
-      }),
-    );
+  line.replace(/^\s*(?:`{3,}|~{3,})(.*)|`[^`]+`|(\{.*)/g, (whole, ofBlock?: string, inBraces?: string) => {
+    const attributes = ofBlock ?? inBraces;
+    return attributes
+      ? whole.slice(0, -attributes.length) + attributes.replace(ATTRIBUTE, currentAttribute)
+      : whole;
+  });

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { checkLesson, readLesson } from '../../course/lesson/read.ts';
 import { allProtocols, protocolCalled } from '../../protocols/index.ts';
 import { respelled, restoreLessonFile } from './restore-lesson.ts';
+import { withCurrentAttributes } from './old-spellings.ts';
 
 const respelledIn = async (protocol: string, text: string): Promise<string> =>
   respelled(text, [(await protocolCalled(protocol))!], []);
@@ -43,6 +44,17 @@ it.each([
   ['S1 gives up', 'S1 gives up'],
 ])('rewrites the phrases in %j, and nothing else', async (old, current) => {
   expect(await respelledIn('raft', old)).toBe(current);
+});
+
+it.each([
+  [
+    '## show=stage {fig="show=stage" show="Stage, rules"}',
+    '## show=stage {fig="show=stage" show="network, algorithm"}',
+  ],
+  ['Write `{focus=stage}`. {#a} {focus=stage}', 'Write `{focus=stage}`. {#a} {focus=network}'],
+  ['```task show=grid:3x3, slots eyes=S1', '```task show=grid:3x3, certificates viewpoint=S1'],
+])('renames the attributes in %j, and no text', (old, current) => {
+  expect(withCurrentAttributes(old)).toBe(current);
 });
 
 const OLD_LESSON = `---
