@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { chooseEdition, type Fit } from './choose-edition.ts';
+import { chooseEdition, type EditionFit } from './choose-edition.ts';
 
-it.each<readonly [string, readonly Fit[], number | undefined]>([
+it.each<readonly [string, readonly EditionFit[], number | undefined]>([
   [
     'lets an earlier point outweigh all later ones',
     [

@@ -4,7 +4,7 @@
  * How well an edition fits, point by point. `true` beats `false`, a higher number beats a lower one, and an earlier point outweighs
  * all later ones. So a point that no edition meets decides nothing. `false` in place of the list rules the edition out.
  */
-export type Fit = readonly (boolean | number)[] | false;
+export type EditionFit = readonly (boolean | number)[] | false;
 
 /**
  * The edition that fits best, or undefined if all are ruled out. Of equal ones it is the first, so their order is the caller's preference.
@@ -12,9 +12,9 @@ export type Fit = readonly (boolean | number)[] | false;
  */
 export async function chooseEdition<Edition>(
   editions: readonly Edition[],
-  fitOf: (edition: Edition) => Fit | Promise<Fit>,
+  fitOf: (edition: Edition) => EditionFit | Promise<EditionFit>,
 ): Promise<Edition | undefined> {
-  let best: { readonly edition: Edition; readonly fit: Exclude<Fit, false> } | undefined;
+  let best: { readonly edition: Edition; readonly fit: Exclude<EditionFit, false> } | undefined;
   for (const edition of editions) {
     const fit = await fitOf(edition);
     if (!fit) continue;

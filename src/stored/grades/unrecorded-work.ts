@@ -8,7 +8,7 @@ import { type Exercise, exerciseKey, itemKey, scored, type StudentWork, totalsOf
 import { assignedLesson, type EarlierExport, lessonAssignmentId } from './bundled.ts';
 import { predecessorsOf, replacedBy, withSteps } from './recorded-steps.ts';
 import { compareReleases } from '../../course/lesson/course/version.ts';
-import type { Fit } from '../editions/choose-edition.ts';
+import type { EditionFit } from '../editions/choose-edition.ts';
 import { WITH_LECTURES } from '../editions/releases.ts';
 
 type Names = Readonly<Record<string, string>>;
@@ -105,7 +105,7 @@ export function fitOfWork(
   { release, isSubstitute = false, itemIds, exercises }: LoadedExport,
   work: StudentWork,
   { listed, percent }: WorkEvidence,
-): Fit {
+): EditionFit {
   const totals = totalsOf(scored(exercises, work));
   const position = [...itemIds, 'end'].findIndex((id) => itemKey(id) === work.item);
   const skipped = exercises.filter(

@@ -3,7 +3,7 @@ import { itemVersionOf } from '../../course/lecture/fields.ts';
 import { type Lecture, type LectureItem, lessonsUsedBy } from '../../course/lecture/lecture.ts';
 import { lacksRelease } from '../../course/lecture/releases.ts';
 import { compareReleases, CURRENT_RELEASE } from '../../course/lesson/course/version.ts';
-import { chooseEdition, type Fit } from '../editions/choose-edition.ts';
+import { chooseEdition, type EditionFit } from '../editions/choose-edition.ts';
 import { currentPlace, currentStepIds, releasedOutline } from '../editions/released-steps.ts';
 import { FIRST_WITH_DEMOS, UNRECORDED, WITH_LECTURES } from '../editions/releases.ts';
 
@@ -47,7 +47,7 @@ async function releaseOfWritten(item: LectureItem): Promise<string> {
       ? FIRST_WITH_DEMOS
       : CURRENT_RELEASE;
   if (currentPlace({ ...item, release: CURRENT_RELEASE }) === item.target) return CURRENT_RELEASE;
-  const hasStep = async (release: string): Promise<Fit> =>
+  const hasStep = async (release: string): Promise<EditionFit> =>
     (await releasedOutline({ ...item, release })) !== undefined && [];
   return (await chooseEdition(WITH_LECTURES, hasStep)) ?? CURRENT_RELEASE;
 }

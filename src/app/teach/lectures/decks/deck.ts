@@ -20,7 +20,7 @@ export const READER_VERSION = 2;
 export const blobOf = async (file: DeckData): Promise<Blob> =>
   file instanceof Blob ? file : new Blob([await file.arrayBuffer()], { type: file.type });
 
-export interface ReadOptions {
+export interface DeckReadOptions {
   readonly signal?: AbortSignal | undefined;
   readonly onProgress?: ((done: number, total: number) => void) | undefined;
   /** Receives a picture of a PDF's first page while the others are still being read. */

@@ -4,7 +4,7 @@ import { deckName } from '../../../../course/lecture/deck-name.ts';
 import { DECK_LIMITS, deckLabel } from '../../../../course/lecture/pages.ts';
 import type { PdfPage } from '../../../../course/lecture/pdf-page.ts';
 import { deckPagesOf, isDoubleWidth } from '../../../../course/lecture/second-screen.ts';
-import { type Deck, type DeckData, READER_VERSION, type ReadOptions } from './deck.ts';
+import { type Deck, type DeckData, READER_VERSION, type DeckReadOptions } from './deck.ts';
 import { adoptPdf } from './draw-page.ts';
 import { showFirstPage } from './first-page.ts';
 import type { OpenPdf } from './pdf.ts';
@@ -51,7 +51,7 @@ async function lacksEastAsianFont(pdf: OpenPdf, pages: readonly PdfPage[]): Prom
 export async function readPdf(
   file: DeckData,
   label: string,
-  { signal, onProgress, onFirstPage }: ReadOptions,
+  { signal, onProgress, onFirstPage }: DeckReadOptions,
 ): Promise<Pick<ReadDeck, 'pages' | 'readBy' | 'warning'> & { readonly pdf: OpenPdf }> {
   const { openPdf } = await import('./pdf.ts').catch(() => {
     throw new Error(
@@ -115,7 +115,7 @@ export async function readPdf(
 }
 
 /** Reads a file that the lecturer chose. A large photo is scaled down, and a PDF stays open for drawing. */
-export async function readDeck(file: File, options: ReadOptions = {}): Promise<ReadDeck> {
+export async function readDeck(file: File, options: DeckReadOptions = {}): Promise<ReadDeck> {
   const { name } = file;
   const advice = EXPORT_ADVICE.find(([extension]) => extension.test(name))?.[1];
   if (advice) throw new Error(`Parley shows PDFs, so export ${name} first: ${advice}.`);

@@ -3,10 +3,10 @@ import { memo, type ReactElement, useEffect, useRef, useState } from 'react';
 import { messageOf } from '../../../../engine/words.ts';
 import { Button } from '../../../../views/ui/Button.tsx';
 import { Dialog } from '../../../../views/ui/Dialog.tsx';
-import type { ReadOptions } from './deck.ts';
+import type { DeckReadOptions } from './deck.ts';
 import './first-page.css';
 
-export interface DeckWork extends ReadOptions {
+export interface DeckWork extends DeckReadOptions {
   readonly signal: AbortSignal;
   /** Says what is being done. */
   readonly onPhase: (phase: string) => void;
