@@ -21,6 +21,11 @@ const only = (name, from, among, allowed) => ({
   to: { path: among, pathNot: allowed },
 });
 
+/** A side tool keeps what needs no page in `logic`, and what needs Node.js in `node`. */
+const toolLogic = layer('features/([^/]+|teach/[^/]+)/logic');
+const toolCommands = layer('features/([^/]+|teach/[^/]+)/node');
+const inNode = [layer('(node|cli)'), toolCommands];
+
 const listed = Object.entries(layers).flatMap(
   ([name, { parts }]) => parts?.map((part) => `${name}/${part}`) ?? name,
 );
@@ -41,8 +46,20 @@ module.exports = {
     {
       name: 'add-the-folder-to-tools/layers.cjs',
       severity: 'error',
-      from: { path: '^src/', pathNot: [test, '^src/app/[^/]+$', ...listed.map(layer)] },
+      from: { path: '^src/', pathNot: [test, ...listed.map(layer)] },
       to: {},
+    },
+    only('logic-needs-no-page', toolLogic, '^(src/(views|app|features)/|node_modules/react)', toolLogic),
+    only('commands-need-no-page', inNode, '^(src/(views|app|features)/|node_modules/react)', [
+      toolLogic,
+      toolCommands,
+      layer('views/(narration|panels/pseudocode)'),
+    ]),
+    {
+      name: 'no-commands-in-the-page',
+      severity: 'error',
+      from: { path: '^src/', pathNot: [test, ...inNode] },
+      to: { path: inNode },
     },
     only(
       'protocols-share-only-the-kit',
@@ -52,7 +69,7 @@ module.exports = {
     ),
     only(
       'no-particular-protocol',
-      layer('(playback|node|stored|course/(lesson|lecture))'),
+      [layer('(playback|stored|course)'), ...inNode],
       layer('protocols/[^/]+'),
       layer('protocols/kit'),
     ),
@@ -90,7 +107,7 @@ module.exports = {
       comment: 'Logic reads facts, so that rewording cannot change behavior.',
       from: {
         path: [
-          layer('(simulator/(checker|drivers)|playback/(lab|explanation/analysis))'),
+          layer('(features/checker/logic|simulator/(liveness|drivers)|playback/(lab|explanation/analysis))'),
           '^src/simulator/timeline/(key-events|evidence|waits)\\.ts$',
           '^src/protocols/.*(facts|key-events)\\.ts$',
         ],
@@ -121,7 +138,7 @@ module.exports = {
         pathNot: [
           test,
           '\\.d\\.ts$',
-          '^src/app/main\\.tsx$',
+          '^src/site/main\\.tsx$',
           '^src/app/shell/service-worker/worker\\.ts$',
           'live-client\\.ts$',
         ],
@@ -143,7 +160,7 @@ module.exports = {
       name: 'no-node-in-the-page',
       severity: 'error',
       comment: 'The page runs in a browser.',
-      from: { path: '^src/', pathNot: [test, layer('node')] },
+      from: { path: '^src/', pathNot: [test, ...inNode] },
       to: { dependencyTypes: ['core'] },
     },
     {

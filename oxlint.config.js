@@ -38,15 +38,16 @@ const nativePaths = [
   { name: 'node:url', importNames: ['fileURLToPath'] },
 ].map((source) => ({ ...source, message: 'On Windows it gives backslashes. Use src/node/files/paths.ts.' }));
 
-/** The only modules that may read a view model. */
+const pages = 'src/{views,app,features,site}/**';
+
+/** Apart from the pages, only these modules may read a view model. */
 const presenters = [
-  'src/{views,app}/**',
   // They build, load or try out a view model.
   'src/api/**',
   'src/protocols/{kit/protocol,leaderless/byzantine-paxos}.ts',
-  'src/course/exercise/student-protocol.ts',
+  'src/features/build/logic/student-protocol.ts',
   'src/playback/player/hide-marks.ts',
-  'src/node/cli/{commands/explore,project/diagnose}.ts',
+  'src/cli/{commands/explore,project/diagnose}.ts',
   // They quote the figure, pace it, or warn an author about it.
   'src/playback/explanation/display-text.ts',
   'src/course/lesson/task/compared-values.ts',
@@ -141,12 +142,17 @@ export default defineConfig({
     },
     {
       files: ['src/**'],
+      excludeFiles: ['**/*.test.{ts,tsx}', pages, ...presenters],
+      rules: { 'no-restricted-properties': ['error', noViewModel] },
+    },
+    {
+      files: ['src/features/**/{logic,node}/**'],
       excludeFiles: ['**/*.test.{ts,tsx}', ...presenters],
       rules: { 'no-restricted-properties': ['error', noViewModel] },
     },
     {
       // These layers must be deterministic.
-      files: ['src/{engine,simulator,protocols}/**/*.ts'],
+      files: ['src/{engine,simulator,protocols,features/checker/logic}/**/*.ts'],
       excludeFiles: ['**/*.test.ts'],
       rules: {
         'no-restricted-globals': without(
@@ -158,7 +164,7 @@ export default defineConfig({
     },
     {
       // Searches have real time limits. Their counterexamples still replay deterministically.
-      files: ['src/simulator/checker/**/*.ts'],
+      files: ['src/features/checker/logic/**/*.ts'],
       rules: {
         'no-restricted-globals': without(
           impure.filter((name) => name !== 'performance'),
@@ -179,7 +185,7 @@ export default defineConfig({
     },
     {
       // A later list of properties replaces an earlier one.
-      files: ['src/{engine,simulator,protocols,course/lesson,playback/lab}/**/*.ts'],
+      files: ['src/{engine,simulator,protocols,features/checker/logic,course/lesson,playback/lab}/**/*.ts'],
       excludeFiles: ['**/*.test.ts', ...presenters],
       rules: { 'no-restricted-properties': ['error', noRandom, noClock, noViewModel] },
     },
@@ -189,7 +195,13 @@ export default defineConfig({
     },
     {
       // Command-line tools print, and config files need default exports.
-      files: ['**/{vite,playwright,oxlint}.config.*', '.size-limit.js', '{tools,bench}/**', 'src/node/**'],
+      files: [
+        '**/{vite,playwright,oxlint}.config.*',
+        '.size-limit.js',
+        '{tools,bench}/**',
+        'src/{node,cli}/**',
+        'src/features/**/node/**',
+      ],
       rules: { 'no-console': 'off', 'import/no-default-export': 'off' },
     },
     {

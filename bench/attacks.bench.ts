@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { chromium, type Page } from '@playwright/test';
-import { writeAttack } from '../src/app/teach/class/attacks/attack.ts';
+import { writeAttack } from '../src/features/teach/class/attacks/attack.ts';
 import type { OpenTask } from '../src/course/lesson/task/task.ts';
 import { join } from '../src/node/files/paths.ts';
 import { latest } from '../src/simulator/drivers/run.ts';

@@ -4,11 +4,11 @@
  * PARLEY_PART is `wrong`, `matrix`, `large`, `references`, `check` or `designs` (default: all), and PARLEY_ONLY is a regular expression that selects
  * programs by name. The designs get PARLEY_SEEDS seeds (default 100) at PARLEY_EFFORT (default 0.02; the page uses 1).
  */
-import { containedProgram } from '../src/course/exercise/sandbox/contained-program.ts';
-import { wasmEngine } from '../src/course/exercise/sandbox/wasm-engine.ts';
-import { type TestReport, testStage } from '../src/course/exercise/testing/run-tests.ts';
-import { DEFAULT_SECONDS } from '../src/node/cli/exercise/options.ts';
-import { runStages } from '../src/node/cli/exercise/run-stages.ts';
+import { containedProgram } from '../src/features/build/logic/sandbox/contained-program.ts';
+import { wasmEngine } from '../src/features/build/logic/sandbox/wasm-engine.ts';
+import { type TestReport, testStage } from '../src/features/build/logic/testing/run-tests.ts';
+import { DEFAULT_SECONDS } from '../src/features/build/node/options.ts';
+import { runStages } from '../src/features/build/node/run-stages.ts';
 import { MASKED_IN } from '../tools/exercises/masked-mistakes.ts';
 import {
   designs,

@@ -1,7 +1,7 @@
 /** The time to move between the items of a long lecture in the built site, and the memory that stays in use. */
 import { type Browser, chromium } from '@playwright/test';
 import { preview } from 'vite';
-import { kindIds } from '../src/course/practice/catalog.ts';
+import { kindIds } from '../src/course/lesson/course/problem-kinds.ts';
 import { findChromium } from '../tools/browser/chromium.mjs';
 import { lessonsOnFile } from '../tools/course/lessons-on-file.ts';
 import { heapOf, type HeapSize } from './heap.ts';

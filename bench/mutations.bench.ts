@@ -5,9 +5,9 @@
  * PARLEY_SET names a set in tools/mutations (default `tuning`), PARLEY_ONLY is a regular expression that selects by id,
  * PARLEY_SEED chooses the seed, and PARLEY_SECONDS the limit for each mutation (default 30).
  */
-import type { Arguments } from '../src/node/cli/command.ts';
-import { searchOf } from '../src/node/cli/search-request.ts';
-import { searching } from '../src/simulator/checker/search.ts';
+import type { Arguments } from '../src/node/command.ts';
+import { searchOf } from '../src/features/checker/node/search-request.ts';
+import { searching } from '../src/features/checker/logic/search.ts';
 import { withLemmas } from '../src/simulator/drivers/monitor.ts';
 import type { Protocol } from '../src/engine/protocol.ts';
 import { messageOf } from '../src/engine/words.ts';

@@ -1,8 +1,8 @@
 /** Complete searches of the shipped PBFT with four replicas and one request. Times are CPU seconds of all threads. */
 import { openRun } from '../src/playback/lab/open-run.ts';
-import { type Bounds, DEFAULT_BOUNDS } from '../src/simulator/checker/exhaustive/bounds.ts';
-import { writeModel } from '../src/simulator/checker/models.ts';
-import { type Search, searching } from '../src/simulator/checker/search.ts';
+import { type Bounds, DEFAULT_BOUNDS } from '../src/features/checker/logic/exhaustive/bounds.ts';
+import { writeModel } from '../src/features/checker/logic/models.ts';
+import { type Search, searching } from '../src/features/checker/logic/search.ts';
 import { pbft } from '../src/protocols/pbft/pbft.ts';
 import { cpuMilliseconds, type Figure, report } from './measure.ts';
 

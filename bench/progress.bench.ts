@@ -2,10 +2,10 @@
  * Whether the default search finds lost progress for each switch that protects no safety property. Times are CPU seconds, including
  * the shortening. Prints a Markdown table. PARLEY_ONLY is a regular expression that selects rows by `protocol switch`.
  */
-import type { Arguments } from '../src/node/cli/command.ts';
-import { searchOf } from '../src/node/cli/search-request.ts';
-import { searching } from '../src/simulator/checker/search.ts';
-import { STALL_TITLES } from '../src/simulator/checker/timed/listed-steps.ts';
+import type { Arguments } from '../src/node/command.ts';
+import { searchOf } from '../src/features/checker/node/search-request.ts';
+import { searching } from '../src/features/checker/logic/search.ts';
+import { STALL_TITLES } from '../src/features/checker/logic/timed/listed-steps.ts';
 import type { Protocol } from '../src/engine/protocol.ts';
 import { openRun } from '../src/playback/lab/open-run.ts';
 import { allProtocols } from '../src/protocols/index.ts';

@@ -5,9 +5,9 @@
  */
 import { withLemmas } from '../src/simulator/drivers/monitor.ts';
 import { openRun } from '../src/playback/lab/open-run.ts';
-import { DEFAULT_BOUNDS } from '../src/simulator/checker/exhaustive/bounds.ts';
-import { writeModel } from '../src/simulator/checker/models.ts';
-import { type Search, searching } from '../src/simulator/checker/search.ts';
+import { DEFAULT_BOUNDS } from '../src/features/checker/logic/exhaustive/bounds.ts';
+import { writeModel } from '../src/features/checker/logic/models.ts';
+import { type Search, searching } from '../src/features/checker/logic/search.ts';
 import type { Protocol } from '../src/engine/protocol.ts';
 import { allProtocols } from '../src/protocols/index.ts';
 import { cpuMilliseconds, type Figure, median, report } from './measure.ts';

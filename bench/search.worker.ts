@@ -1,5 +1,5 @@
 /** The browser worker for the checker benchmark. */
-import type { BreadthFirst } from '../src/simulator/checker/exhaustive/breadth-first.ts';
+import type { BreadthFirst } from '../src/features/checker/logic/exhaustive/breadth-first.ts';
 import { beginSearch, searchAll, type SpaceName } from './spaces.ts';
 
 /** Retains the last search, so that its memory can be measured. */

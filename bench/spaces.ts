@@ -1,6 +1,6 @@
 /** The state spaces that the checker benchmark searches, in both Node and the browser. */
-import { BreadthFirst } from '../src/simulator/checker/exhaustive/breadth-first.ts';
-import { type Bounds, DEFAULT_BOUNDS } from '../src/simulator/checker/exhaustive/bounds.ts';
+import { BreadthFirst } from '../src/features/checker/logic/exhaustive/breadth-first.ts';
+import { type Bounds, DEFAULT_BOUNDS } from '../src/features/checker/logic/exhaustive/bounds.ts';
 import { latest, startRun } from '../src/simulator/drivers/run.ts';
 import { setupOf } from '../src/simulator/drivers/setup.ts';
 import type { Protocol } from '../src/engine/protocol.ts';

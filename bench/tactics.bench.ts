@@ -3,9 +3,13 @@
  * cluster and options, and keeps those in which undirected phases reach no harm. Then it adds one tactic at a time.
  * The budget is in steps, so the result does not depend on the machine. PARLEY_SEED chooses the seed.
  */
-import { writeModel } from '../src/simulator/checker/models.ts';
-import { RandomSearch } from '../src/simulator/checker/random/random-search.ts';
-import { DIRECTED, type TacticWeights, UNDIRECTED } from '../src/simulator/checker/random/tactic-weights.ts';
+import { writeModel } from '../src/features/checker/logic/models.ts';
+import { RandomSearch } from '../src/features/checker/logic/random/random-search.ts';
+import {
+  DIRECTED,
+  type TacticWeights,
+  UNDIRECTED,
+} from '../src/features/checker/logic/random/tactic-weights.ts';
 import { monitored, withLemmas } from '../src/simulator/drivers/monitor.ts';
 import { latest } from '../src/simulator/drivers/run.ts';
 import type { Protocol } from '../src/engine/protocol.ts';

@@ -1,6 +1,6 @@
 /** Drives the page on which students write a protocol. */
 import { expect, type Locator, type Page } from '@playwright/test';
-import { raft } from '../src/course/exercise/raft/raft.ts';
+import { raft } from '../src/features/build/logic/raft/raft.ts';
 
 export const reference = (stage: number): string => raft.stages[stage - 1]!.reference;
 

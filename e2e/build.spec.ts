@@ -1,8 +1,8 @@
 /** A student writes a Raft: stages, failures, the editor, saved work and the lab. */
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
-import { paxos } from '../src/course/exercise/paxos/paxos.ts';
-import { raft } from '../src/course/exercise/raft/raft.ts';
+import { paxos } from '../src/features/build/logic/paxos/paxos.ts';
+import { raft } from '../src/features/build/logic/raft/raft.ts';
 import { withPassiveServer } from '../tools/exercises/variations.ts';
 import { chooseFile, editor, reference, runTests, savedCode, withStatement, write } from './build-helpers.ts';
 import { labStatus, menuOf, mistakesOf, node, test } from './helpers.ts';

@@ -4,7 +4,7 @@ import { get, type IncomingMessage } from 'node:http';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { pipeline } from 'node:stream';
 import { expect as baseExpect } from '@playwright/test';
-import type { Phone } from '../src/playback/voting/phone.ts';
+import type { Phone } from '../src/features/teach/class/logic/phone.ts';
 import {
   openTestRoom,
   sampleChallenge as challenge,

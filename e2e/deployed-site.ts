@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Page } from '@playwright/test';
-import { checksOf } from '../src/node/cli/site/precache.ts';
+import { checksOf } from '../src/cli/site/precache.ts';
 import type { SiteFile } from '../src/app/shell/service-worker/parts.ts';
 
 const types: Readonly<Record<string, string>> = {

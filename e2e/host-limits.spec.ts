@@ -1,6 +1,6 @@
 /** The release's zip holds the built site. See https://developers.cloudflare.com/pages/get-started/direct-upload/#limits. */
 import { expect, test } from '@playwright/test';
-import { readPackageFolder } from '../src/node/cli/package-files.ts';
+import { readPackageFolder } from '../src/cli/package-files.ts';
 
 /** Left for the lessons that `parley build` adds. */
 const SPARE_FILES = 50;

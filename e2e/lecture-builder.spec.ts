@@ -143,7 +143,7 @@ test('two tabs lose nothing, and undo leaves the work of the other tab', async (
 
 test('a step of an own lesson travels in the link and in the progress export', async ({ page, browser }) => {
   await page.goto('./#/write');
-  await page.locator('input[type=file]').setInputFiles('src/app/create/editor/gallery/empty.md');
+  await page.locator('input[type=file]').setInputFiles('src/features/editor/gallery/empty.md');
   await expect(page).toHaveURL(/write\/own-/);
   await importLecture(page);
   await addSteps(page, ['The first step']);
@@ -176,7 +176,7 @@ test('a step of an own lesson travels in the link and in the progress export', a
 
 test('a lecture that the browser refuses to save says so, and can be exported', async ({ page }) => {
   await page.goto('./#/lectures');
-  await page.getByLabel('Import').setInputFiles('src/app/create/editor/gallery/empty.md');
+  await page.getByLabel('Import').setInputFiles('src/features/editor/gallery/empty.md');
   await expect(page.getByText('Line 1: this is not a lecture')).toBeVisible();
   await page.evaluate(() => {
     IDBObjectStore.prototype.put = () => {

@@ -1,7 +1,7 @@
 /** CVE-2026-16633 needs pdf.js to run a file's scripts. Only its sandbox and its viewer can, so neither may be shipped. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { readPackageFolder } from '../src/node/cli/package-files.ts';
+import { readPackageFolder } from '../src/cli/package-files.ts';
 
 /** Names that survive minification. */
 const SCRIPTING = 'nukeSandbox';

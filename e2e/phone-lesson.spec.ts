@@ -23,7 +23,7 @@ test('a link shows its question although the panel above it loads late', async (
     string,
     { file: string }
   >;
-  await page.route(`**/${manifest['src/app/parts/workbench/Panels.tsx']!.file}`, (route) =>
+  await page.route(`**/${manifest['src/app/workbench/Panels.tsx']!.file}`, (route) =>
     released.then(() => route.continue()),
   );
   // Here the panel is tall enough to push the question behind the buttons.

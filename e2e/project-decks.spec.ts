@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { filesBelow, join, resolve } from '../src/node/files/paths.ts';
-import { startServer } from '../src/node/cli/site/server.ts';
+import { startServer } from '../src/cli/site/server.ts';
 import { script } from '../tools/programs.mjs';
 import { BLUE, expectDrawn, LECTURE_TEXT, NOTE, SLIDES } from './decks/travel-helpers.ts';
 import { test } from './helpers.ts';

@@ -4,7 +4,7 @@ import { expect, type Page } from '@playwright/test';
 import { faultsOf } from './checks.ts';
 import { entriesOf, mistakesOf, test } from './helpers.ts';
 
-const sample = readFileSync('src/app/create/recording/sample.jsonl', 'utf8');
+const sample = readFileSync('src/features/recorder/sample.jsonl', 'utf8');
 const button = (page: Page, name: string) => page.getByRole('button', { name });
 
 async function drop(page: Page, name: string, text: string): Promise<void> {

@@ -1,4 +1,4 @@
-/** Search, definitions, protocol summaries and articles. Ranking is tested in src/app/learn/search. */
+/** Search, definitions, protocol summaries and articles. Ranking is tested in src/features/search. */
 import { pathToFileURL } from 'node:url';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { chooseMore, arrive, mistakesOf, openLesson, test } from './helpers.ts';

@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { imageMeta } from 'image-meta';
 import { filesBelow, join, resolve } from '../src/node/files/paths.ts';
-import { startServer } from '../src/node/cli/site/server.ts';
+import { startServer } from '../src/cli/site/server.ts';
 import { plain, textsIn } from '../src/course/lesson/lesson.ts';
 import { figuresIn, printedSteps } from '../src/course/lesson/printed.ts';
 import { protocols } from '../src/protocols/index.ts';

@@ -1,10 +1,10 @@
 /** `npm run build`: the site, the single file and the static pages. */
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
-import { serverReminder } from '../src/node/cli/class/address-options.ts';
-import { EXIT } from '../src/node/cli/command.ts';
-import { readPackageFolder } from '../src/node/cli/package-files.ts';
-import { withVoting } from '../src/node/cli/site/voting.ts';
+import { serverReminder } from '../src/cli/class/address-options.ts';
+import { EXIT } from '../src/node/command.ts';
+import { readPackageFolder } from '../src/cli/package-files.ts';
+import { withVoting } from '../src/cli/site/voting.ts';
 import { messageOf } from '../src/engine/words.ts';
 import { buildOptions } from './pages/build-options.ts';
 import { type CommandLine, program, script } from './programs.mjs';

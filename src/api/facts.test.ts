@@ -1,6 +1,6 @@
 /** The facts of users' protocols: declared, derived from the run, or read from the view model. */
 import { describe, expect, it } from 'vitest';
-import { listEvents } from '../app/parts/explanation/event-list.ts';
+import { listEvents } from '../app/explanation/event-list.ts';
 import { answerTo } from '../playback/explanation/answers/questions.ts';
 import { openSetup } from '../playback/lab/open-setup.ts';
 import { askAbout, NO_REPAIRS } from '../protocols/kit/states/ask.ts';

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { playLines, runOf, scenesOf } from '../../tools/testing/scenes.ts';
-import { mixedOptions } from '../simulator/checker/models.ts';
+import { mixedOptions } from '../features/checker/logic/models.ts';
 import { faultRatesOf, randomWalk } from '../simulator/drivers/random-walk.ts';
 import { replay } from '../simulator/drivers/replay.ts';
 import { act, latest, type Run, startRun } from '../simulator/drivers/run.ts';

@@ -1,7 +1,7 @@
 /** The facts of each protocol agree with its picture, which some of them write separately. */
 import { expect, it } from 'vitest';
 import { testRandomRuns } from '../../tools/testing/random-runs.ts';
-import { mixedOptions } from '../simulator/checker/models.ts';
+import { mixedOptions } from '../features/checker/logic/models.ts';
 import { randomWalk } from '../simulator/drivers/random-walk.ts';
 import { setupOf } from '../simulator/drivers/setup.ts';
 import { act, latest, startRun } from '../simulator/drivers/run.ts';

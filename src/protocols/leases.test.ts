@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { callsIn, isLinearizable } from '../../tools/testing/client-history.ts';
 import { RUNS, testRandomRuns } from '../../tools/testing/random-runs.ts';
 import { timedRun } from '../../tools/testing/timed-runs.ts';
-import { mixedOptions } from '../simulator/checker/models.ts';
+import { mixedOptions } from '../features/checker/logic/models.ts';
 import { latest, type Run } from '../simulator/drivers/run.ts';
 import { setupOf } from '../simulator/drivers/setup.ts';
 import type { Protocol } from '../engine/protocol.ts';

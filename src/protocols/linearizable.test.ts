@@ -10,7 +10,7 @@ import {
 } from '../../tools/testing/client-history.ts';
 import { RUNS, testRandomRuns } from '../../tools/testing/random-runs.ts';
 import { runOf, scenesOf } from '../../tools/testing/scenes.ts';
-import { mixedOptions } from '../simulator/checker/models.ts';
+import { mixedOptions } from '../features/checker/logic/models.ts';
 import { randomWalk } from '../simulator/drivers/random-walk.ts';
 import { act, latest, type Run, tick } from '../simulator/drivers/run.ts';
 import { setupOf } from '../simulator/drivers/setup.ts';

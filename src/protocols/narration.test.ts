@@ -3,7 +3,7 @@
 // @module-tag search
 import { expect, it } from 'vitest';
 import { runOf, scenesOf } from '../../tools/testing/scenes.ts';
-import { mixedOptions } from '../simulator/checker/models.ts';
+import { mixedOptions } from '../features/checker/logic/models.ts';
 import { faultRatesOf, randomWalk } from '../simulator/drivers/random-walk.ts';
 import { setupOf } from '../simulator/drivers/setup.ts';
 import type { Protocol } from '../engine/protocol.ts';

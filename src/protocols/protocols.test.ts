@@ -5,7 +5,7 @@ import { RUNS, testRandomRuns } from '../../tools/testing/random-runs.ts';
 import { runOf, scenesOf } from '../../tools/testing/scenes.ts';
 import { shrink } from '../simulator/drivers/shrink.ts';
 import { faultRatesOf, randomWalk } from '../simulator/drivers/random-walk.ts';
-import { mixedOptions } from '../simulator/checker/models.ts';
+import { mixedOptions } from '../features/checker/logic/models.ts';
 import { replay } from '../simulator/drivers/replay.ts';
 import { act, advance, latest, startRun } from '../simulator/drivers/run.ts';
 import { setupOf } from '../simulator/drivers/setup.ts';

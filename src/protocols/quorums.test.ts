@@ -1,7 +1,7 @@
 /** Compares each declared quorum with what the protocol's rules do. */
 import { describe, expect, it } from 'vitest';
-import { shortfallInWords } from '../simulator/checker/quorums/reach-in-words.ts';
-import { lacksQuorum, reachesIn } from '../simulator/checker/quorums/reach.ts';
+import { shortfallInWords } from '../simulator/liveness/reach-in-words.ts';
+import { lacksQuorum, reachesIn } from '../simulator/liveness/reach.ts';
 import { act, latest, type Run, tick } from '../simulator/drivers/run.ts';
 import type { Protocol } from '../engine/protocol.ts';
 import { collectorsOf, commonQuorum } from '../engine/quorum.ts';

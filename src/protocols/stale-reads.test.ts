@@ -2,8 +2,8 @@
 import { expect } from 'vitest';
 import { callsIn, isLinearizable } from '../../tools/testing/client-history.ts';
 import { testRandomRuns } from '../../tools/testing/random-runs.ts';
-import { mixedOptions } from '../simulator/checker/models.ts';
-import { Rng } from '../simulator/checker/rng.ts';
+import { mixedOptions } from '../features/checker/logic/models.ts';
+import { Rng } from '../features/checker/logic/rng.ts';
 import { act, advance, latest, type Run, startRun } from '../simulator/drivers/run.ts';
 import { setupOf } from '../simulator/drivers/setup.ts';
 import { type Action, linksBetween } from '../engine/action.ts';

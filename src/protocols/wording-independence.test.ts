@@ -2,11 +2,11 @@
 // @module-tag search
 import { describe, expect, it } from 'vitest';
 import { reworded } from '../../tools/testing/scramble.ts';
-import { listEvents } from '../app/parts/explanation/event-list.ts';
-import { DEFAULT_BOUNDS } from '../simulator/checker/exhaustive/bounds.ts';
-import { searchClustersOf, writeModel } from '../simulator/checker/models.ts';
-import { searching } from '../simulator/checker/search.ts';
-import { PROGRESS, type Search } from '../simulator/checker/search-types.ts';
+import { listEvents } from '../app/explanation/event-list.ts';
+import { DEFAULT_BOUNDS } from '../features/checker/logic/exhaustive/bounds.ts';
+import { searchClustersOf, writeModel } from '../features/checker/logic/models.ts';
+import { searching } from '../features/checker/logic/search.ts';
+import { PROGRESS, type Search } from '../features/checker/logic/search-types.ts';
 import { withLemmas } from '../simulator/drivers/monitor.ts';
 import { act, advance, latest } from '../simulator/drivers/run.ts';
 import { leadersOf } from '../engine/facts.ts';

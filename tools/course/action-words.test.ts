@@ -1,6 +1,6 @@
 /** Whatever a menu offers or a solution does has words, which tell it from the alternatives and are true of its result. */
 import { describe, expect, it } from 'vitest';
-import { moveInWords } from '../../src/app/parts/stop/task/move-words.ts';
+import { moveInWords } from '../../src/app/stop/task/move-words.ts';
 import { possibleActions } from '../testing/possible-actions.ts';
 import { playLesson } from '../../src/course/lesson/playback/playback.ts';
 import { listedSolutions, openLessonTask, type OpenTask } from '../../src/course/lesson/task/task.ts';

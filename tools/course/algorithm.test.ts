@@ -1,6 +1,6 @@
 /** What the lessons show of the running algorithm. */
 import { expect, it } from 'vitest';
-import { stopTrace } from '../../src/app/parts/stop/stop-trace.ts';
+import { stopTrace } from '../../src/app/stop/stop-trace.ts';
 import type { LessonPlayer } from '../../src/playback/player/lesson-player.ts';
 import { currentStopView } from '../../src/playback/player/stop-view.ts';
 import { excerptOf } from '../../src/views/panels/pseudocode/excerpt.ts';

@@ -1,5 +1,5 @@
 /** Tests the `When:` and `Never:` sentences that random attempts bring up against what their words mean. */
-import { moveInWords } from '../../src/app/parts/stop/task/move-words.ts';
+import { moveInWords } from '../../src/app/stop/task/move-words.ts';
 import { plain, type ChallengeBlock, type TaskClaim } from '../../src/course/lesson/lesson.ts';
 import type { OpenChallenge } from '../../src/course/lesson/task/challenge.ts';
 import { movesIn, repeatMove } from '../../src/course/lesson/task/moves.ts';

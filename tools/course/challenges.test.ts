@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { addressOf, type LessonRoute, openLesson } from '../../src/stored/links/open-lesson.ts';
-import { playMove } from '../../src/app/parts/workbench/task-input.ts';
-import { moveInWords } from '../../src/app/parts/stop/task/move-words.ts';
-import { plainSentences, taskWords } from '../../src/app/parts/stop/task/task-words.ts';
+import { playMove } from '../../src/app/workbench/task-input.ts';
+import { moveInWords } from '../../src/app/stop/task/move-words.ts';
+import { plainSentences, taskWords } from '../../src/app/stop/task/task-words.ts';
 import { type ChallengeBlock, plain } from '../../src/course/lesson/lesson.ts';
 import { adviceFor } from '../../src/course/lesson/task/advice.ts';
 import { replayAttack } from '../../src/course/lesson/task/challenge.ts';

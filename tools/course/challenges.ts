@@ -12,7 +12,7 @@ import type { Dice } from '../testing/dice.ts';
 import { forkRun, latest, type Run } from '../../src/simulator/drivers/run.ts';
 import { allProtocols } from '../../src/protocols/index.ts';
 import { lessonsOnFile } from './lessons-on-file.ts';
-import { stepHref } from '../../src/app/learn/reference/step-link.ts';
+import { stepHref } from '../../src/app/course/step-link.ts';
 
 const protocols = await allProtocols();
 

@@ -5,7 +5,7 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { join } from '../../src/node/files/paths.ts';
-import { openLesson } from '../../src/node/cli/lesson-file.ts';
+import { openLesson } from '../../src/cli/lesson-file.ts';
 import { restoreLessonFile } from '../../src/stored/lessons/restore-lesson.ts';
 
 let folder = '';

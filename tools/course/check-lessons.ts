@@ -1,8 +1,8 @@
 /** `npm run lesson`: `parley check`, run from the sources and with the stricter rules of the built-in course. */
 import { keepChecked } from './check-cache.ts';
 import { syllabusIds } from './syllabus-items.ts';
-import { runCommand } from '../../src/node/cli/command.ts';
-import { checkCommand } from '../../src/node/cli/commands/check.ts';
+import { runCommand } from '../../src/node/command.ts';
+import { checkCommand } from '../../src/cli/commands/check.ts';
 import { bundledOutlines } from '../demos/demos-on-file.ts';
 
 const command = checkCommand({

@@ -1,8 +1,8 @@
 /** From one press to the next, a lesson keeps its picture, its messages and the marks that the reader has seen. */
 import { course as plan } from 'virtual:course';
 import { describe, expect, it } from 'vitest';
-import { withLeftOut } from '../../src/app/parts/workbench/left-out-messages.ts';
-import { stopMarks } from '../../src/app/parts/stop/stop-marks.ts';
+import { withLeftOut } from '../../src/app/workbench/left-out-messages.ts';
+import { stopMarks } from '../../src/app/stop/stop-marks.ts';
 import { corePath, lessonsOnPath } from '../../src/course/lesson/course/order.ts';
 import { type Lesson, mainSteps, plain, plainProse, quotedIn } from '../../src/course/lesson/lesson.ts';
 import { type LessonStop, stopOutlinesOf } from '../../src/course/lesson/stops.ts';

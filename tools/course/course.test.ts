@@ -7,7 +7,7 @@ import { choosesFigures, figuresIn, printedSteps } from '../../src/course/lesson
 import { lessonsOnFile } from './lessons-on-file.ts';
 import { listedLessons, SPECIALIST_FILES } from './listed-lessons.ts';
 import { syllabus } from './syllabus-items.ts';
-import { guessScores } from '../../src/node/cli/question-stats.ts';
+import { guessScores } from '../../src/cli/question-stats.ts';
 
 const lessons = lessonsOnFile().map(({ read }) => read());
 const byId = new Map(lessons.map((lesson) => [lesson.id, lesson]));

@@ -1,6 +1,6 @@
 import { course as plan } from 'virtual:course';
 import { expect, it } from 'vitest';
-import { needsOptionalMaterial } from '../../src/app/learn/exam/exam.ts';
+import { needsOptionalMaterial } from '../../src/features/practice/exam/exam.ts';
 import { lessonsOnPath } from '../../src/course/lesson/course/order.ts';
 import { course } from '../release/test-support.ts';
 import { readExam, readExams } from './exam-files.ts';

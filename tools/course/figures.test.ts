@@ -12,7 +12,7 @@ import { quorumsAt } from '../../src/views/shared/subject/quorums-at.ts';
 import { receivedDisplay } from '../../src/views/panels/received/display.ts';
 import { protocols } from '../release/test-support.ts';
 import { readStops } from './lesson-stops.ts';
-import { liveStopView } from '../../src/app/parts/stop/live-stop-view.ts';
+import { liveStopView } from '../../src/app/stop/live-stop-view.ts';
 
 /** The figure at each stop of `lesson/step`, or of a whole lesson. */
 function figures(path: string, side: 'player' | 'beside' = 'player') {

@@ -1,9 +1,9 @@
 /** Reads `lessons/glossary.yaml`. */
 import * as v from 'valibot';
 import { parse } from 'yaml';
-import { type GlossaryEntry, namesOf, termKey } from '../../src/app/parts/glossary/glossary.ts';
-import { stepHref } from '../../src/app/learn/reference/step-link.ts';
-import { termsIn } from '../../src/app/learn/search/documents.ts';
+import { type GlossaryEntry, namesOf, termKey } from '../../src/app/glossary/glossary.ts';
+import { stepHref } from '../../src/app/course/step-link.ts';
+import { termsIn } from '../../src/features/search/documents.ts';
 import type { Lesson } from '../../src/course/lesson/lesson.ts';
 import { stopOutlinesOf } from '../../src/course/lesson/stops.ts';
 import { protocols } from '../../src/protocols/index.ts';

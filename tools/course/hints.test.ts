@@ -1,6 +1,6 @@
 /** A reader on the way of any listed solution is never told to undo, whichever nodes they have chosen. */
 import { describe, expect, it } from 'vitest';
-import { moveInWords } from '../../src/app/parts/stop/task/move-words.ts';
+import { moveInWords } from '../../src/app/stop/task/move-words.ts';
 import type { ScriptLine } from '../../src/course/lesson/lesson.ts';
 import { playLesson } from '../../src/course/lesson/playback/playback.ts';
 import { adviceFor } from '../../src/course/lesson/task/advice.ts';

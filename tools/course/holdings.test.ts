@@ -1,6 +1,6 @@
 /** What the servers show beside them tells a lesson's story, and answers none of its questions. */
 import { expect, it } from 'vitest';
-import { liveStopView } from '../../src/app/parts/stop/live-stop-view.ts';
+import { liveStopView } from '../../src/app/stop/live-stop-view.ts';
 import { workloadOf } from '../../src/playback/lab/workload.ts';
 import { openScenario } from '../../src/playback/player/scenario.ts';
 import { nodeOf } from '../../src/engine/world.ts';
@@ -13,7 +13,7 @@ import type { NetworkLayout } from '../../src/views/figures/network/layout.ts';
 import { NO_MARKS } from '../../src/views/shared/subject/marks.ts';
 import { protocols } from '../release/test-support.ts';
 import { readStops } from './lesson-stops.ts';
-import { figureMarks } from '../../src/app/parts/stop/stop-marks.ts';
+import { figureMarks } from '../../src/app/stop/stop-marks.ts';
 import { stopView } from '../../src/playback/player/stop-view.ts';
 
 /** Finding a layout takes far longer than drawing a moment. */

@@ -2,7 +2,7 @@
 import { filesBelow } from '../../src/node/files/paths.ts';
 import type { Lesson } from '../../src/course/lesson/lesson.ts';
 import { parseLesson } from '../../src/course/lesson/parser/parse.ts';
-import { lessonText } from '../../src/node/cli/lesson-file.ts';
+import { lessonText } from '../../src/cli/lesson-file.ts';
 import { allProtocols } from '../../src/protocols/index.ts';
 import { checkedLesson } from './check-cache.ts';
 

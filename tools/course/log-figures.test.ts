@@ -1,6 +1,6 @@
 /** As the main picture, the logs show the message that the lesson is talking about, and fit their frame. */
 import { describe, expect, it } from 'vitest';
-import { stopMarks } from '../../src/app/parts/stop/stop-marks.ts';
+import { stopMarks } from '../../src/app/stop/stop-marks.ts';
 import { currentStopView } from '../../src/playback/player/stop-view.ts';
 import { completeViewModel } from '../../src/views/shared/drawing/complete-view-model.ts';
 import { logsDisplay } from '../../src/views/figures/network/logs/display.ts';

@@ -3,9 +3,9 @@ import { course as plan } from 'virtual:course';
 import { exams } from 'virtual:exams';
 import { glossary } from 'virtual:glossary';
 import { expect, it } from 'vitest';
-import { needsOptionalMaterial } from '../../src/app/learn/exam/exam.ts';
-import { termsIn } from '../../src/app/learn/search/documents.ts';
-import { meaningsIn, namesOf, termKey } from '../../src/app/parts/glossary/glossary.ts';
+import { needsOptionalMaterial } from '../../src/features/practice/exam/exam.ts';
+import { termsIn } from '../../src/features/search/documents.ts';
+import { meaningsIn, namesOf, termKey } from '../../src/app/glossary/glossary.ts';
 import { corePath, lessonsOf, lessonsOnPath } from '../../src/course/lesson/course/order.ts';
 import {
   type AnyTask,

@@ -1,7 +1,7 @@
 /** Reads `lessons/relatives.yaml`. */
 import * as v from 'valibot';
 import { parse } from 'yaml';
-import type { Relative } from '../../src/app/parts/glossary/relative.ts';
+import type { Relative } from '../../src/app/glossary/relative.ts';
 import type { Lesson } from '../../src/course/lesson/lesson.ts';
 import { writeRoute } from '../../src/playback/links/route.ts';
 

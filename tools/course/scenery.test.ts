@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { lessonProtocol } from '../../src/course/lesson/playback/lesson-protocol.ts';
 import { playLesson } from '../../src/course/lesson/playback/playback.ts';
 import { readFrontMatter } from '../../src/course/lesson/parser/frontmatter.ts';
-import { readTrace, writeTrace } from '../../src/playback/voting/trace.ts';
+import { readTrace, writeTrace } from '../../src/features/teach/class/logic/trace.ts';
 import { consensus } from '../../src/protocols/consensus/consensus.ts';
 import { protocolCalled } from '../../src/protocols/index.ts';
 import { sampleLesson } from '../testing/sample-lesson.ts';

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { filesBelow, join } from '../../src/node/files/paths.ts';
 import { parseLesson } from '../../src/course/lesson/parser/parse.ts';
-import { lessonText } from '../../src/node/cli/lesson-file.ts';
+import { lessonText } from '../../src/cli/lesson-file.ts';
 import { syllabus } from './syllabus-items.ts';
 import { readTopics } from '../../src/course/lesson/course/topics.ts';
 

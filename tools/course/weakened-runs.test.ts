@@ -1,7 +1,7 @@
 /** No stop or task of the course passes a weakened protocol off as the real one. */
 import { expect, it } from 'vitest';
-import { noteOn } from '../../src/app/parts/workbench/figure-view.ts';
-import { picturesOf, taskPictures } from '../../src/app/learn/reference/article/figure-pictures.ts';
+import { noteOn } from '../../src/app/workbench/figure-view.ts';
+import { picturesOf, taskPictures } from '../../src/features/reference/article/figure-pictures.ts';
 import { isWeakened } from '../../src/engine/node-faults.ts';
 import type { World } from '../../src/engine/world.ts';
 import { outcomeAt } from '../../src/playback/explanation/situation.ts';

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { join } from '../../src/node/files/paths.ts';
 import { makePdf } from '../../e2e/decks/make-pdf.ts';
-import { raft } from '../../src/course/exercise/raft/raft.ts';
+import { raft } from '../../src/features/build/logic/raft/raft.ts';
 import { escapingCode, mockServer, raftThatRuns, ENDLESS_STATEMENTS } from '../browser/escaping-code.mjs';
 import { startClass, unusedPort } from '../testing/processes.ts';
 import { KEYS, middleOf, type Page } from './page.ts';
@@ -273,7 +273,7 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
 
   'a gzipped recording opens at its first wrong step': async ({ open, folder }) => {
     const file = join(folder, 'run.jsonl.gz');
-    writeFileSync(file, gzipSync(readFileSync('src/app/create/recording/sample.jsonl')));
+    writeFileSync(file, gzipSync(readFileSync('src/features/recorder/sample.jsonl')));
     const page = await open();
     await page.goTo('#/recording');
     await page.see('.recording-drop');

@@ -1,20 +1,20 @@
 /** What a student sees first: the starter, the step to the next stage, a failure, and the next attempt. */
 import { describe, expect, it } from 'vitest';
 import { latest } from '../../src/simulator/drivers/run.ts';
-import type { BuildExercise } from '../../src/course/exercise/exercise.ts';
-import { exerciseCalled } from '../../src/course/exercise/index.ts';
-import { paxos } from '../../src/course/exercise/paxos/paxos.ts';
-import { ballotName } from '../../src/course/exercise/paxos/state.ts';
-import { raft } from '../../src/course/exercise/raft/raft.ts';
-import { sourceAt, withStubs } from '../../src/course/exercise/staged-source.ts';
-import { type TestCluster, Unreachable } from '../../src/course/exercise/testing/cluster.ts';
-import { type Failure, runOf } from '../../src/course/exercise/testing/failure.ts';
+import type { BuildExercise } from '../../src/features/build/logic/exercise.ts';
+import { exerciseCalled } from '../../src/features/build/logic/index.ts';
+import { paxos } from '../../src/features/build/logic/paxos/paxos.ts';
+import { ballotName } from '../../src/features/build/logic/paxos/state.ts';
+import { raft } from '../../src/features/build/logic/raft/raft.ts';
+import { sourceAt, withStubs } from '../../src/features/build/logic/staged-source.ts';
+import { type TestCluster, Unreachable } from '../../src/features/build/logic/testing/cluster.ts';
+import { type Failure, runOf } from '../../src/features/build/logic/testing/failure.ts';
 import {
   EARLIER,
   type TestReport,
   type TestOptions,
   testStage,
-} from '../../src/course/exercise/testing/run-tests.ts';
+} from '../../src/features/build/logic/testing/run-tests.ts';
 import { nativeProgram, wrongPrograms } from './sample-programs.ts';
 import { withSmallSizes } from './seedless.ts';
 import { withOwnLengths, withPassiveServer, withTicks } from './variations.ts';

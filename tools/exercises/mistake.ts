@@ -1,5 +1,5 @@
 /** A mistake that a student could make, written as an edit of the reference solution. */
-import type { BuildExercise } from '../../src/course/exercise/exercise.ts';
+import type { BuildExercise } from '../../src/features/build/logic/exercise.ts';
 
 /** A text that occurs exactly once, and what replaces it. */
 export type Replacement = readonly [from: string, to: string];

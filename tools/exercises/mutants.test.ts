@@ -2,12 +2,12 @@
 /** Every guard and effect of a reference solution has a check that fails without it, whatever the seed. */
 // @module-tag search
 import { describe, expect, it } from 'vitest';
-import type { BuildExercise } from '../../src/course/exercise/exercise.ts';
-import { paxos } from '../../src/course/exercise/paxos/paxos.ts';
-import { raft } from '../../src/course/exercise/raft/raft.ts';
-import { containedProgram } from '../../src/course/exercise/sandbox/contained-program.ts';
-import { wasmEngine } from '../../src/course/exercise/sandbox/wasm-engine.ts';
-import { testStage } from '../../src/course/exercise/testing/run-tests.ts';
+import type { BuildExercise } from '../../src/features/build/logic/exercise.ts';
+import { paxos } from '../../src/features/build/logic/paxos/paxos.ts';
+import { raft } from '../../src/features/build/logic/raft/raft.ts';
+import { containedProgram } from '../../src/features/build/logic/sandbox/contained-program.ts';
+import { wasmEngine } from '../../src/features/build/logic/sandbox/wasm-engine.ts';
+import { testStage } from '../../src/features/build/logic/testing/run-tests.ts';
 import { type Mutant, mutantsOf } from './mutants.ts';
 import { nativeProgram } from './sample-programs.ts';
 import { withSmallSizes } from './seedless.ts';

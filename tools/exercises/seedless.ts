@@ -1,6 +1,10 @@
 /** The runs of a stage that ignore the seed, outside the interpreter. What they catch is caught with every seed. */
-import type { Failure } from '../../src/course/exercise/testing/failure.ts';
-import { type TestOptions, type TestReport, testStage } from '../../src/course/exercise/testing/run-tests.ts';
+import type { Failure } from '../../src/features/build/logic/testing/failure.ts';
+import {
+  type TestOptions,
+  type TestReport,
+  testStage,
+} from '../../src/features/build/logic/testing/run-tests.ts';
 import { nativeProgram, type SampleProgram } from './sample-programs.ts';
 
 type Staged = SampleProgram & { readonly stage: number };

@@ -1,8 +1,8 @@
 /** A finished program that breaks one rule of a task fails with any seed, and is told the rule. A sample of mutants.test.ts. */
 import { expect, it } from 'vitest';
-import type { BuildExercise } from '../../src/course/exercise/exercise.ts';
-import { paxos } from '../../src/course/exercise/paxos/paxos.ts';
-import { raft } from '../../src/course/exercise/raft/raft.ts';
+import type { BuildExercise } from '../../src/features/build/logic/exercise.ts';
+import { paxos } from '../../src/features/build/logic/paxos/paxos.ts';
+import { raft } from '../../src/features/build/logic/raft/raft.ts';
 import { type Replacement, sourceWith } from './mistake.ts';
 import { mutantsOf } from './mutants.ts';
 import { seedlessReport, withSmallSizes } from './seedless.ts';

@@ -2,11 +2,11 @@
 /** The exercises' tests catch every wrong program with any seed, and pass every correct one. */
 // @module-tag search
 import { describe, expect, it } from 'vitest';
-import { STAGE } from '../../src/course/exercise/raft/state.ts';
-import { containedProgram } from '../../src/course/exercise/sandbox/contained-program.ts';
-import { wasmEngine } from '../../src/course/exercise/sandbox/wasm-engine.ts';
-import { runOf } from '../../src/course/exercise/testing/failure.ts';
-import { type TestReport, testStage } from '../../src/course/exercise/testing/run-tests.ts';
+import { STAGE } from '../../src/features/build/logic/raft/state.ts';
+import { containedProgram } from '../../src/features/build/logic/sandbox/contained-program.ts';
+import { wasmEngine } from '../../src/features/build/logic/sandbox/wasm-engine.ts';
+import { runOf } from '../../src/features/build/logic/testing/failure.ts';
+import { type TestReport, testStage } from '../../src/features/build/logic/testing/run-tests.ts';
 import { MASKED_IN } from './masked-mistakes.ts';
 import { checkThatFailed, designsThatPass, seedlessReport, withSmallSizes } from './seedless.ts';
 import {

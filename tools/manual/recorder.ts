@@ -1,7 +1,7 @@
 /** Records a page frame by frame, so that an animation is smooth however slow the machine is. */
 import type { Locator, Page } from '@playwright/test';
 import { buildSync } from 'esbuild';
-import type { createGif } from '../../src/app/parts/video/gif.ts';
+import type { createGif } from '../../src/features/export/video/gif.ts';
 
 const FRAME_MS = 100;
 const MAX_FRAMES = 200;
@@ -21,7 +21,7 @@ export interface Recorder {
 /** Uses the app's own encoder, in a blank page that can decode the screenshots. */
 async function encode(page: Page, frames: readonly Frame[]): Promise<Buffer> {
   const { outputFiles } = buildSync({
-    entryPoints: ['src/app/parts/video/gif.ts'],
+    entryPoints: ['src/features/export/video/gif.ts'],
     bundle: true,
     globalName: 'encoder',
     write: false,

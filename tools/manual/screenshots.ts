@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import type { Locator, Page, ViewportSize } from '@playwright/test';
-import { raft } from '../../src/course/exercise/raft/raft.ts';
+import { raft } from '../../src/features/build/logic/raft/raft.ts';
 import { join } from '../../src/node/files/paths.ts';
 import { admit } from '../testing/lecturer.ts';
 import { SHOWN_URL, startClass, unusedPort } from '../testing/processes.ts';

@@ -1,6 +1,6 @@
 /** Takes a screenshot with a palette, at under half the size, because the pictures ship in the package. */
 import type { Page } from '@playwright/test';
-import { indexedPng } from '../../src/node/cli/site/pages/png.ts';
+import { indexedPng } from '../../src/cli/site/pages/png.ts';
 
 export async function smallPng(page: Page): Promise<Buffer> {
   const { width, height } = page.viewportSize()!;

@@ -1,7 +1,7 @@
 // @module-tag slow
 // @module-tag search
 import { describe, expect, test } from 'vitest';
-import { mixedOptions, searchClustersOf } from '../../src/simulator/checker/models.ts';
+import { mixedOptions, searchClustersOf } from '../../src/features/checker/logic/models.ts';
 import { latest, type Run } from '../../src/simulator/drivers/run.ts';
 import { supportsCluster } from '../../src/simulator/drivers/setup.ts';
 import type { Protocol } from '../../src/engine/protocol.ts';

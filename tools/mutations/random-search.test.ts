@@ -1,8 +1,8 @@
 // @module-tag slow
 // @module-tag search
 import { expect, it } from 'vitest';
-import { writeModel } from '../../src/simulator/checker/models.ts';
-import { RandomSearch } from '../../src/simulator/checker/random/random-search.ts';
+import { writeModel } from '../../src/features/checker/logic/models.ts';
+import { RandomSearch } from '../../src/features/checker/logic/random/random-search.ts';
 import { monitored, withLemmas } from '../../src/simulator/drivers/monitor.ts';
 import { latest } from '../../src/simulator/drivers/run.ts';
 import { shrink } from '../../src/simulator/drivers/shrink.ts';

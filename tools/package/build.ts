@@ -3,7 +3,7 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { brotliCompressSync, constants } from 'node:zlib';
 import { build, type Plugin } from 'esbuild';
 import { join } from '../../src/node/files/paths.ts';
-import { EXERCISE_CLIENT, SINGLE_FILE } from '../../src/node/cli/package-files.ts';
+import { EXERCISE_CLIENT, SINGLE_FILE } from '../../src/cli/package-files.ts';
 import { lessonsOnFile } from '../course/lessons-on-file.ts';
 import { bundledOutlines } from '../demos/demos-on-file.ts';
 import { PDF_LIB } from '../vite/pdf-js.ts';
@@ -35,9 +35,9 @@ const common = {
 await build({
   ...common,
   entryPoints: [
-    'src/node/cli/parley.ts',
-    'src/node/cli/project/compile.worker.ts',
-    'src/node/cli/exercise/stages.process.ts',
+    'src/cli/parley.ts',
+    'src/cli/project/compile.worker.ts',
+    'src/features/build/node/stages.process.ts',
     'src/api/index.ts',
   ],
   platform: 'node',
@@ -46,7 +46,7 @@ await build({
   // Its build for Node.js is CommonJS, whose `require` calls do not work in a bundled module.
   alias: {
     yaml: './node_modules/yaml/browser/index.js',
-    'pdfjs-dist/legacy/build/pdf.worker.mjs': './src/node/cli/site-pdf-worker.ts',
+    'pdfjs-dist/legacy/build/pdf.worker.mjs': './src/cli/site-pdf-worker.ts',
   },
   plugins: [usedPartsOfPdfLib],
   splitting: true,
@@ -54,7 +54,7 @@ await build({
 });
 await build({
   ...common,
-  entryPoints: ['src/node/cli/site/live-client.ts', 'src/node/cli/site/exercise-client.ts'],
+  entryPoints: ['src/cli/site/live-client.ts', 'src/cli/site/exercise-client.ts'],
   // The interpreter imports these only when it runs in Node.js.
   external: ['module', 'node:*'],
 });

@@ -7,7 +7,7 @@ import { join, resolve } from '../../src/node/files/paths.ts';
 import type { ViewModel } from '../../src/engine/view-model.ts';
 import { messageOf } from '../../src/engine/words.ts';
 import { checkedViewModel } from '../../src/api/checked-view-model.ts';
-import { readProtocols } from '../../src/node/cli/project/load-protocols.ts';
+import { readProtocols } from '../../src/cli/project/load-protocols.ts';
 import { parseLesson } from '../../src/course/lesson/parser/parse.ts';
 import { checkLesson } from '../../src/course/lesson/read.ts';
 import { program } from '../programs.mjs';

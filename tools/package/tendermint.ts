@@ -2,7 +2,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from '../../src/node/files/paths.ts';
-import { bundleProtocol, evaluate } from '../../src/node/cli/project/bundle.ts';
+import { bundleProtocol, evaluate } from '../../src/cli/project/bundle.ts';
 import type { Protocol } from '../../src/engine/protocol.ts';
 
 const plain = readFileSync('tools/package/fixtures/tendermint.ts.txt', 'utf8');

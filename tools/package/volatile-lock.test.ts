@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { outcomeOf } from '../testing/models/harness.ts';
 import { latest } from '../../src/simulator/drivers/run.ts';
-import type { Start } from '../../src/simulator/checker/search.ts';
+import type { Start } from '../../src/features/checker/logic/search.ts';
 import { openRun } from '../../src/playback/lab/open-run.ts';
 import { declaredTendermint, protocolIn } from './tendermint.ts';
 

@@ -1,7 +1,7 @@
 /** Reads the arguments of `npm run build`. */
 import { parseArgs } from 'node:util';
-import { readClassServer } from '../../src/node/cli/class/address-options.ts';
-import { readBaseUrl } from '../../src/node/cli/site/pages/base-url.ts';
+import { readClassServer } from '../../src/cli/class/address-options.ts';
+import { readBaseUrl } from '../../src/cli/site/pages/base-url.ts';
 
 interface BuildOptions {
   readonly baseUrl: string | undefined;

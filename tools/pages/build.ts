@@ -3,11 +3,11 @@ import { fork } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname, join } from '../../src/node/files/paths.ts';
-import { PAGE_FILES } from '../../src/node/cli/package-files.ts';
-import type { FinishedPage } from '../../src/node/cli/site/pages/render.ts';
-import { pageFiles } from '../../src/node/cli/site/pages/site-pages.ts';
-import { RENDERER_FOLDER, store } from '../../src/node/cli/site/pages/stored.ts';
-import { SERVICE_WORKER } from '../../src/node/cli/site/precache.ts';
+import { PAGE_FILES } from '../../src/cli/package-files.ts';
+import type { FinishedPage } from '../../src/cli/site/pages/render.ts';
+import { pageFiles } from '../../src/cli/site/pages/site-pages.ts';
+import { RENDERER_FOLDER, store } from '../../src/cli/site/pages/stored.ts';
+import { SERVICE_WORKER } from '../../src/cli/site/precache.ts';
 import { bundleRenderer } from './bundle.ts';
 import type { Share } from './render.process.ts';
 

@@ -21,7 +21,7 @@ export interface RendererBundle {
 }
 
 export async function bundleRenderer({
-  entry = 'src/app/renderer.ts',
+  entry = 'src/site/renderer.ts',
   minify = true,
 } = {}): Promise<RendererBundle> {
   const { output } = (await build({

@@ -1,6 +1,6 @@
 /** Renders one share of the built-in pages, and sends them to the process that asked. */
 import { once } from 'node:events';
-import { loadRenderer, withImages } from '../../src/node/cli/site/pages/render.ts';
+import { loadRenderer, withImages } from '../../src/cli/site/pages/render.ts';
 
 export interface Share {
   readonly part: number;

@@ -2,7 +2,7 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import type { Browser, Page } from '@playwright/test';
 import { join } from '../../src/node/files/paths.ts';
-import { stepHref } from '../../src/app/learn/reference/step-link.ts';
+import { stepHref } from '../../src/app/course/step-link.ts';
 import { DEMO_PREFIX } from '../../src/course/lesson/ids/id.ts';
 import type { Lesson } from '../../src/course/lesson/lesson.ts';
 import { newAppPage, settle } from './app-page.ts';

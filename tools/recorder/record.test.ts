@@ -6,8 +6,8 @@ import { gunzipSync } from 'node:zlib';
 import { buildSync } from 'esbuild';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { filesBelow, join, resolve } from '../../src/node/files/paths.ts';
-import { writeFiles } from '../../src/node/cli/site/write.ts';
-import type { RecordingLine } from '../../src/course/recording/format.ts';
+import { writeFiles } from '../../src/cli/site/write.ts';
+import type { RecordingLine } from '../../src/features/recorder/logic/format.ts';
 import { STAND_IN } from './stand-in.ts';
 
 // Go's build cache is keyed by path, so all tests use the same one.
@@ -19,7 +19,7 @@ beforeAll(() => {
     throw new Error('These tests need Go and a C compiler: sudo apt-get install golang-go gcc libc6-dev');
   // A bundle starts much faster than the sources. Beside it are only the Go files that the package ships.
   buildSync({
-    entryPoints: ['src/node/cli/parley.ts'],
+    entryPoints: ['src/cli/parley.ts'],
     outdir: join(root, 'lib'),
     bundle: true,
     splitting: true,
@@ -29,7 +29,7 @@ beforeAll(() => {
   });
   symlinkSync(resolve('node_modules'), join(root, 'node_modules'), 'junction');
   const { files } = JSON.parse(readFileSync('package.json', 'utf8')) as { files: string[] };
-  for (const path of ['package.json', ...files.filter((name) => name.startsWith('src/node/cli/'))])
+  for (const path of ['package.json', ...files.filter((name) => name.startsWith('src/cli/'))])
     cpSync(path, join(root, path), { recursive: true });
 });
 beforeEach(() => {

@@ -1,5 +1,5 @@
 /** Arranges the Go files of stand-in/ in each of the lab's layouts. */
-import { readPackageFolder } from '../../src/node/cli/package-files.ts';
+import { readPackageFolder } from '../../src/cli/package-files.ts';
 
 type GoFiles = Readonly<Record<string, string>>;
 

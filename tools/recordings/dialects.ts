@@ -1,6 +1,6 @@
 /** Rewrites an exported run as programs with other conventions would record it. None of them changes what happens. */
-import { Rng } from '../../src/simulator/checker/rng.ts';
-import type { OwnFields, RecordingLine } from '../../src/course/recording/format.ts';
+import { Rng } from '../../src/features/checker/logic/rng.ts';
+import type { OwnFields, RecordingLine } from '../../src/features/recorder/logic/format.ts';
 
 type Rewrite = (lines: readonly RecordingLine[]) => readonly RecordingLine[];
 type Change = (fields: OwnFields) => OwnFields;

@@ -1,7 +1,7 @@
 /** Writes a run of the built-in Raft as the lines of a recording, with the paper's names and whole states. */
 import type { Message, Node, World } from '../../src/engine/world.ts';
 import type { Entry, RaftBody, ServerState } from '../../src/protocols/raft/state.ts';
-import type { OwnFields, RecordingLine } from '../../src/course/recording/format.ts';
+import type { OwnFields, RecordingLine } from '../../src/features/recorder/logic/format.ts';
 import { endOf, sentBetween } from '../../src/simulator/timeline/messages.ts';
 import type { Moment } from '../../src/simulator/timeline/timeline.ts';
 

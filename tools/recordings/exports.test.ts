@@ -1,10 +1,10 @@
 // @module-tag search
 import { describe, expect, it } from 'vitest';
-import { dialectOf } from '../../src/course/recording/mapping/dialect.ts';
-import { translate } from '../../src/course/recording/mapping/translate.ts';
-import { RunExcerpts } from '../../src/course/recording/picture/excerpt.ts';
-import { recordedPicture } from '../../src/course/recording/picture/picture.ts';
-import { recordedRaft } from '../../src/course/recording/picture/protocol.ts';
+import { dialectOf } from '../../src/features/recorder/logic/mapping/dialect.ts';
+import { translate } from '../../src/features/recorder/logic/mapping/translate.ts';
+import { RunExcerpts } from '../../src/features/recorder/logic/picture/excerpt.ts';
+import { recordedPicture } from '../../src/features/recorder/logic/picture/picture.ts';
+import { recordedRaft } from '../../src/features/recorder/logic/picture/protocol.ts';
 import { tip } from '../../src/simulator/timeline/timeline.ts';
 import { sequenceDisplay } from '../../src/views/figures/space-time/sequence/display.ts';
 import { testRandomRuns } from '../testing/random-runs.ts';

@@ -1,6 +1,6 @@
 /** Builds short recordings of three servers by hand. */
-import type { OwnFields, RecordingLine } from '../../src/course/recording/format.ts';
-import type { RecordedTestVerdict } from '../../src/course/recording/verdict.ts';
+import type { OwnFields, RecordingLine } from '../../src/features/recorder/logic/format.ts';
+import type { RecordedTestVerdict } from '../../src/features/recorder/logic/verdict.ts';
 import { recordingText, verdictOnText } from './text.ts';
 
 export type Lines = readonly RecordingLine[];

@@ -1,7 +1,7 @@
 /** Cuts a recorded test short, as a panic or Ctrl+C does at any moment. */
-import { dialectOf } from '../../src/course/recording/mapping/dialect.ts';
-import type { OwnEvent, OwnTest } from '../../src/course/recording/reading/reader.ts';
-import { type RecordedTestVerdict, verdictOn } from '../../src/course/recording/verdict.ts';
+import { dialectOf } from '../../src/features/recorder/logic/mapping/dialect.ts';
+import type { OwnEvent, OwnTest } from '../../src/features/recorder/logic/reading/reader.ts';
+import { type RecordedTestVerdict, verdictOn } from '../../src/features/recorder/logic/verdict.ts';
 
 /** The conventions are inferred from these events alone. */
 export function verdictOnPrefix({ name, servers, events }: OwnTest, length: number): RecordedTestVerdict {

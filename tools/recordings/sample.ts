@@ -4,7 +4,7 @@ import { advance, act, latest, type Run, startRun } from '../../src/simulator/dr
 import { setupOf } from '../../src/simulator/drivers/setup.ts';
 import { linksBetween } from '../../src/engine/action.ts';
 import { raft } from '../../src/protocols/raft/raft.ts';
-import type { RecordingLine } from '../../src/course/recording/format.ts';
+import type { RecordingLine } from '../../src/features/recorder/logic/format.ts';
 import { exported } from './export.ts';
 import { recordingText } from './text.ts';
 
@@ -51,4 +51,4 @@ const lines = [
   }),
 ];
 
-writeFileSync('src/app/create/recording/sample.jsonl', recordingText(lines.flat()));
+writeFileSync('src/features/recorder/sample.jsonl', recordingText(lines.flat()));

@@ -1,9 +1,13 @@
 /** Turns lines with whole states into the text of a recording, and reads such a text. */
-import { type OwnFields, RECORDING_HEADER, type RecordingLine } from '../../src/course/recording/format.ts';
-import { dialectOf } from '../../src/course/recording/mapping/dialect.ts';
-import type { FieldChoices } from '../../src/course/recording/mapping/names.ts';
-import { type OwnRecording, RecordingReader } from '../../src/course/recording/reading/reader.ts';
-import { type RecordingVerdict, verdictOn } from '../../src/course/recording/verdict.ts';
+import {
+  type OwnFields,
+  RECORDING_HEADER,
+  type RecordingLine,
+} from '../../src/features/recorder/logic/format.ts';
+import { dialectOf } from '../../src/features/recorder/logic/mapping/dialect.ts';
+import type { FieldChoices } from '../../src/features/recorder/logic/mapping/names.ts';
+import { type OwnRecording, RecordingReader } from '../../src/features/recorder/logic/reading/reader.ts';
+import { type RecordingVerdict, verdictOn } from '../../src/features/recorder/logic/verdict.ts';
 
 const isSame = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b);
 

@@ -1,16 +1,16 @@
 /** Draws the figure of every stop as a static page does, for a wide and a narrow column. */
-import { Still } from '../../src/app/root/prerender/StaticFigure.tsx';
+import { Still } from '../../src/site/prerender/StaticFigure.tsx';
 import {
   type FigurePictures,
   picturesOf,
   taskPictures,
-} from '../../src/app/learn/reference/article/figure-pictures.ts';
+} from '../../src/features/reference/article/figure-pictures.ts';
 import { messageOf } from '../../src/engine/words.ts';
 import { stopId } from '../course/stop-id.ts';
 import type { DrawnFigure } from './figure-record.ts';
 import { shortHash } from './hash.ts';
 import { completeMarkup } from './markup.ts';
-import type { PlayedScript } from '../../src/app/parts/stop/still-views.ts';
+import type { PlayedScript } from '../../src/app/stop/still-views.ts';
 
 function kindOf({ pictures }: FigurePictures, markup: string): string {
   const { focus = 'network', marks, run } = pictures[0]!.view;

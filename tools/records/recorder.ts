@@ -1,10 +1,10 @@
 /** What is recorded. It is bundled, because the views need Vite and are several times faster with production React. */
 // This brings the style sheets in the order of the static pages.
-import '../../src/app/renderer.ts';
+import '../../src/site/renderer.ts';
 import { course } from 'virtual:course';
 import { demos } from 'virtual:demos';
 import { lessons } from 'virtual:lessons';
-import { playedLesson, playForRendering } from '../../src/app/root/prerender/played-lesson.ts';
+import { playedLesson, playForRendering } from '../../src/site/prerender/played-lesson.ts';
 import { forkRun } from '../../src/simulator/drivers/run.ts';
 import { protocolCalled, protocols } from '../../src/protocols/index.ts';
 import { completeViewModel } from '../../src/views/shared/drawing/complete-view-model.ts';

@@ -1,7 +1,7 @@
 /** The files of a release, and the text that introduces them. */
 import { createHash } from 'node:crypto';
 import { zipSync } from 'fflate';
-import type { Files } from '../../src/node/cli/package-files.ts';
+import type { Files } from '../../src/cli/package-files.ts';
 import { newestSection } from './readiness.ts';
 
 const SINGLE_FILE = 'parley.html';

@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { resolve } from '../../src/node/files/paths.ts';
-import type { embeddedLesson } from '../../src/app/teach/embed/embedded-lesson.ts';
+import type { embeddedLesson } from '../../src/features/teach/embed/embedded-lesson.ts';
 import type { openingPlayer, openRun } from '../../src/playback/lab/open-run.ts';
 import type { writeRecordedRun } from '../../src/playback/lab/recorded-run.ts';
 import type { addressOf } from '../../src/stored/links/open-lesson.ts';
-import type { writeBranches } from '../../src/app/parts/share/link/branches.ts';
+import type { writeBranches } from '../../src/app/share/branches.ts';
 import type { pack, packLesson } from '../../src/playback/links/short-link.ts';
 import type { readRoute, writeRoute } from '../../src/playback/links/route.ts';
 import type { advance } from '../../src/simulator/drivers/run.ts';
@@ -18,15 +18,15 @@ import type { Lesson } from '../../src/course/lesson/lesson.ts';
 import type { parseLesson } from '../../src/course/lesson/parser/parse.ts';
 import type { createLessonPlayer, LessonPlayer, StepRange } from '../../src/playback/player/lesson-player.ts';
 import type { createPlayer } from '../../src/playback/player/player.ts';
-import type { kindIds, problemKinds } from '../../src/course/practice/catalog.ts';
-import type { generateProblem } from '../../src/course/practice/generate.ts';
-import type { answerText } from '../../src/course/practice/grade.ts';
+import type { kindIds, problemKinds } from '../../src/course/lesson/course/problem-kinds.ts';
+import type { generateProblem } from '../../src/features/practice/logic/generate.ts';
+import type { answerText } from '../../src/features/practice/logic/grade.ts';
 import type { allProtocols } from '../../src/protocols/index.ts';
 import type { userActionsOf, writeUserActions } from '../../src/simulator/timeline/user-actions.ts';
-import type { CLASS_LIMITS } from '../../src/playback/voting/limits.ts';
-import type { EMPTY_SCREEN } from '../../src/playback/voting/messages.ts';
-import type { openMemoryStore } from '../../src/node/class-server/memory-store.ts';
-import type { Rooms } from '../../src/node/class-server/rooms.ts';
+import type { CLASS_LIMITS } from '../../src/features/teach/class/logic/limits.ts';
+import type { EMPTY_SCREEN } from '../../src/features/teach/class/logic/messages.ts';
+import type { openMemoryStore } from '../../src/features/teach/class/node/memory-store.ts';
+import type { Rooms } from '../../src/features/teach/class/node/rooms.ts';
 import type { answerTo, questionsAbout } from '../../src/playback/explanation/answers/questions.ts';
 import type { emptyLecture, newItem } from '../../src/course/lecture/lecture.ts';
 import type { Demo } from '../../src/course/lesson/course/demo.ts';
@@ -34,11 +34,11 @@ import type { readFigure } from '../../src/course/lesson/figure/figure.ts';
 import type { challengeAt } from '../../src/course/lesson/stops.ts';
 import type { challengeKey } from '../../src/course/lesson/task/task-keys.ts';
 import type { openLessonTask } from '../../src/course/lesson/task/task.ts';
-import type { playMove } from '../../src/app/parts/workbench/task-input.ts';
-import type { taskPlayerFor } from '../../src/app/learn/task/task-player.ts';
-import type { writeMoves } from '../../src/app/learn/task/task-address.ts';
-import type { writeAttack } from '../../src/app/teach/class/attacks/attack.ts';
-import type { demoMarkdown } from '../../src/app/create/editor/demo-markdown.ts';
+import type { playMove } from '../../src/app/workbench/task-input.ts';
+import type { taskPlayerFor } from '../../src/app/task/task-player.ts';
+import type { writeMoves } from '../../src/app/task/task-address.ts';
+import type { writeAttack } from '../../src/features/teach/class/attacks/attack.ts';
+import type { demoMarkdown } from '../../src/features/editor/demo-markdown.ts';
 import type { Puzzle } from '../../src/course/lesson/course/puzzle.ts';
 import type { readPuzzles } from '../course/puzzle-file.ts';
 import type { readDemos } from '../demos/demo-files.ts';
@@ -121,11 +121,11 @@ export interface Checkout extends ReleasedCode, TeachingCode, TaskCode, Recordin
 }
 
 const MODULES = [
-  'app/teach/embed/embedded-lesson',
+  'features/teach/embed/embedded-lesson',
   'playback/lab/open-run',
   'playback/lab/recorded-run',
   'stored/links/open-lesson',
-  'app/parts/share/link/branches',
+  'app/share/branches',
   'playback/links/short-link',
   'playback/links/route',
   'stored/links/revision',
@@ -138,24 +138,24 @@ const MODULES = [
   'simulator/timeline/user-actions',
   'course/lecture/parse',
   'course/lecture/write',
-  'course/practice/catalog',
-  'course/practice/generate',
-  'course/practice/grade',
-  'playback/voting/limits',
-  'playback/voting/messages',
-  'node/class-server/memory-store',
-  'node/class-server/rooms',
+  'course/lesson/course/problem-kinds',
+  'features/practice/logic/generate',
+  'features/practice/logic/grade',
+  'features/teach/class/logic/limits',
+  'features/teach/class/logic/messages',
+  'features/teach/class/node/memory-store',
+  'features/teach/class/node/rooms',
   'playback/explanation/answers/questions',
   'course/lecture/lecture',
   'course/lesson/figure/figure',
   'course/lesson/stops',
   'course/lesson/task/task-keys',
   'course/lesson/task/task',
-  'app/parts/workbench/task-input',
-  'app/learn/task/task-player',
-  'app/learn/task/task-address',
-  'app/teach/class/attacks/attack',
-  'app/create/editor/demo-markdown',
+  'app/workbench/task-input',
+  'app/task/task-player',
+  'app/task/task-address',
+  'features/teach/class/attacks/attack',
+  'features/editor/demo-markdown',
   '../tools/course/puzzle-file',
   '../tools/demos/demo-files',
   '../tools/recordings/dialects',

@@ -1,6 +1,6 @@
 /** Solves the first stage of Build a Raft on a release's site, and collects what that stored or exported. */
 import type { Page } from '@playwright/test';
-import { raft } from '../../src/course/exercise/raft/raft.ts';
+import { raft } from '../../src/features/build/logic/raft/raft.ts';
 import { download, type OriginStorage, storageOf } from './site.ts';
 
 export interface ExerciseFixture {

@@ -1,5 +1,5 @@
 /** A release's lessons and ready-made lectures, with their images, from which later versions play its edition. */
-import { lessonText } from '../../src/node/cli/lesson-file.ts';
+import { lessonText } from '../../src/cli/lesson-file.ts';
 import { filesBelow, join } from '../../src/node/files/paths.ts';
 
 /** The paths of the lessons in a checkout, from `lessons/` on. */

@@ -2,8 +2,8 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from '../../src/node/files/paths.ts';
-import { EXIT, InputError, runCommand, UsageError } from '../../src/node/cli/command.ts';
-import { readPackageFolder } from '../../src/node/cli/package-files.ts';
+import { EXIT, InputError, runCommand, UsageError } from '../../src/node/command.ts';
+import { readPackageFolder } from '../../src/cli/package-files.ts';
 import { npm, script } from '../programs.mjs';
 import { artifacts, releaseNotes } from './artifacts.ts';
 import { readCandidate, releaseProblems } from './readiness.ts';

@@ -1,7 +1,7 @@
 /** Recordings as a release writes them, with its verdicts. */
 import { readFileSync } from 'node:fs';
 import { join } from '../../src/node/files/paths.ts';
-import type { RecordingVerdict } from '../../src/course/recording/verdict.ts';
+import type { RecordingVerdict } from '../../src/features/recorder/logic/verdict.ts';
 import type { Checkout } from './checkout.ts';
 
 export interface RecordingFixture {
@@ -28,7 +28,7 @@ export function recordings(
     [...exported('TestTruncates', randomRun({ seed: 1, off: ['SW-TRUNC-ALWAYS'] }))],
   ];
   return [
-    { name: 'sample', text: readFileSync(join(folder, 'src/app/create/recording/sample.jsonl'), 'utf8') },
+    { name: 'sample', text: readFileSync(join(folder, 'src/features/recorder/sample.jsonl'), 'utf8') },
     ...Object.entries(DIALECTS).map(([name, rewrite]) => ({
       name,
       text: recordingText(tests.flatMap((lines) => rewrite(lines))),

@@ -99,7 +99,7 @@ writeCompressed(
 writeCompressed(join(fixtures, 'demo-copies.json.br'), demoCopies(checkout, folder));
 writeCompressed(join(fixtures, 'recordings.json.br'), recordings(checkout, folder));
 
-const markdown = readFileSync(join(folder, 'src/app/create/editor/gallery/election.md'), 'utf8');
+const markdown = readFileSync(join(folder, 'src/features/editor/gallery/election.md'), 'utf8');
 const own = parseLesson(markdown);
 if (!own.ok) throw new Error('the sample lesson cannot be parsed');
 const storage = {

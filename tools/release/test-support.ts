@@ -1,7 +1,7 @@
 /** Shared by the compatibility tests: the fixtures, today's course, and opening a link without a browser. */
 import { translateRoute } from '../../src/stored/links/older-link.ts';
 import { openLesson } from '../../src/stored/links/open-lesson.ts';
-import { adoptBranches } from '../../src/app/parts/share/link/branches.ts';
+import { adoptBranches } from '../../src/app/share/branches.ts';
 import { unpack } from '../../src/playback/links/short-link.ts';
 import { readRoute, type Route } from '../../src/playback/links/route.ts';
 import { plainId } from '../../src/course/lesson/ids/id.ts';

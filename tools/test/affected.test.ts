@@ -25,7 +25,7 @@ it('runs only the stages that a change can affect', () => {
     expect.arrayContaining(['lessons', 'records', 'affected tests', 'layout']),
   );
   expect(stagesAfter('src/views/figures/camp/view.css')).toContain('layout');
-  expect(stagesAfter('src/node/cli/command.ts')).not.toContain('layout');
+  expect(stagesAfter('src/node/command.ts')).not.toContain('layout');
 });
 
 it('lays out a lesson whose file or figures have changed', () => {
@@ -51,7 +51,7 @@ it('prefers a slow test that has changed', () => {
 
 it('finds browser tests by the labels and classes that they share with a file', () => {
   const filesFor = (file: string) => affectedBrowserTests(change(file)).map((place) => place.split(':')[0]);
-  expect(filesFor('src/app/parts/workbench/network-scales.ts')).toContain('e2e/lab-controls.spec.ts');
-  expect(filesFor('src/app/learn/summary/review-order.ts')).toEqual([]);
+  expect(filesFor('src/app/workbench/network-scales.ts')).toContain('e2e/lab-controls.spec.ts');
+  expect(filesFor('src/app/summary/review-order.ts')).toEqual([]);
   expect(new Set(filesFor('e2e/glide.spec.ts'))).toEqual(new Set(['e2e/glide.spec.ts']));
 });

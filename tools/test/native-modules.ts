@@ -5,4 +5,4 @@
 
 /** These layers import only each other, so no module is loaded both ways. */
 export const SIMULATOR_MODULES =
-  /\/src\/(engine|protocols|api|simulator|course|playback\/(player|lab|links))\/(?!.*\.test\.).*\.ts$/;
+  /\/src\/(engine|protocols|api|simulator|course|playback\/(player|lab|links)|features\/\w+\/logic)\/(?!.*\.test\.).*\.ts$/;

@@ -174,7 +174,7 @@ const IN_THE_COURSE =
   /^(lessons|lectures|records|src|tools\/(course|demos|records))\/(?!.*(\.test\.tsx?|README\.md|\.css)$)/;
 /** A change to these may move a label in any lesson. */
 const IN_EVERY_PICTURE =
-  /^(src\/(views|app\/parts\/workbench)\/(?!.*\.(test\.tsx?|md)$)|e2e\/(layout|walk-stops|checks))/;
+  /^(src\/(views|app\/workbench)\/(?!.*\.(test\.tsx?|md)$)|e2e\/(layout|walk-stops|checks))/;
 
 /** `npm run check`. */
 export function changedStages(scratch: Scratch, changes: Changes): readonly Stage[] {

@@ -1,5 +1,5 @@
 /** A lecturer and phones without a browser, built on the shipped client code. */
-import { connect, request } from '../../src/playback/voting/connection.ts';
+import { connect, request } from '../../src/features/teach/class/logic/connection.ts';
 import {
   type ClassScreen,
   EMPTY_SCREEN,
@@ -7,8 +7,8 @@ import {
   type PollTally,
   type RequestOf,
   type SentAttack,
-} from '../../src/playback/voting/messages.ts';
-import { joinRoom, type Phone } from '../../src/playback/voting/phone.ts';
+} from '../../src/features/teach/class/logic/messages.ts';
+import { joinRoom, type Phone } from '../../src/features/teach/class/logic/phone.ts';
 import { newSession } from '../../src/playback/player/channels.ts';
 
 export const samplePoll: Poll = {

@@ -3,10 +3,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { onTestFinished } from 'vitest';
 import { join } from '../../src/node/files/paths.ts';
-import { openMemoryStore } from '../../src/node/class-server/memory-store.ts';
-import { serveRooms, type SocketOptions } from '../../src/node/class-server/sockets.ts';
-import { listen } from '../../src/node/cli/site/server.ts';
-import { CLASS_LIMITS } from '../../src/playback/voting/limits.ts';
+import { openMemoryStore } from '../../src/features/teach/class/node/memory-store.ts';
+import { serveRooms, type SocketOptions } from '../../src/features/teach/class/node/sockets.ts';
+import { listen } from '../../src/cli/site/server.ts';
+import { CLASS_LIMITS } from '../../src/features/teach/class/logic/limits.ts';
 import { TEST_SECRET } from './class-clients.ts';
 
 /** Returns its address. It stops when the test ends. */

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { onTestFinished, vi } from 'vitest';
 import { dirname, join } from '../../src/node/files/paths.ts';
-import { main } from '../../src/node/cli/main.ts';
+import { main } from '../../src/cli/main.ts';
 
 export interface CommandOutput {
   readonly code: number;

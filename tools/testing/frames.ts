@@ -1,10 +1,10 @@
 /** Opens a frame's address as the page does, and works through a lesson as a student does. */
 import { vi } from 'vitest';
-import { loadLesson } from '../../src/app/parts/course/load-lesson.ts';
+import { loadLesson } from '../../src/app/course/load-lesson.ts';
 import type { LessonRoute } from '../../src/stored/links/open-lesson.ts';
-import { readEmbedParams } from '../../src/app/teach/embed/address.ts';
-import type { EmbeddedProgress } from '../../src/app/teach/embed/embedded-view.ts';
-import { type LessonFrame, lessonFrame } from '../../src/app/teach/embed/lesson-frame.ts';
+import { readEmbedParams } from '../../src/features/teach/embed/address.ts';
+import type { EmbeddedProgress } from '../../src/features/teach/embed/embedded-view.ts';
+import { type LessonFrame, lessonFrame } from '../../src/features/teach/embed/lesson-frame.ts';
 import { readRoute } from '../../src/playback/links/route.ts';
 import type { LessonPlayer } from '../../src/playback/player/lesson-player.ts';
 import { restoreFrameLink } from '../../src/stored/links/restore-link.ts';

@@ -1,5 +1,5 @@
 /** Tells whether a reader who uses only the list of moves can make a move. */
-import { choicesOf } from '../../src/app/parts/workbench/choices.ts';
+import { choicesOf } from '../../src/app/workbench/choices.ts';
 import { LINK_MOVES, MENU_MOVES, type Move } from '../../src/course/lesson/task/moves.ts';
 import { findInFlight } from '../../src/engine/world.ts';
 import type { Player } from '../../src/playback/player/player.ts';

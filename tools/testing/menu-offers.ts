@@ -5,11 +5,11 @@ import {
   type MenuItem,
   messageActionsOf,
   nodeSettingsOf,
-} from '../../src/app/parts/workbench/action-menus.ts';
-import { replacementsFor } from '../../src/app/parts/workbench/byzantine-messages.ts';
-import { offersStrategies } from '../../src/app/parts/workbench/fault-choices.ts';
-import { nodeActionsOf } from '../../src/app/parts/workbench/node-actions.ts';
-import { partitionAction } from '../../src/app/parts/workbench/partition.ts';
+} from '../../src/app/workbench/action-menus.ts';
+import { replacementsFor } from '../../src/app/workbench/byzantine-messages.ts';
+import { offersStrategies } from '../../src/app/workbench/fault-choices.ts';
+import { nodeActionsOf } from '../../src/app/workbench/node-actions.ts';
+import { partitionAction } from '../../src/app/workbench/partition.ts';
 import type { Action } from '../../src/engine/action.ts';
 import { forgeries } from '../../src/engine/enabled.ts';
 import { adversaryOf } from '../../src/engine/equivocation.ts';

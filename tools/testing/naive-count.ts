@@ -3,7 +3,7 @@
  * hashing, interning or caching.
  */
 import { after } from '../../src/simulator/drivers/run.ts';
-import type { Bounds } from '../../src/simulator/checker/exhaustive/bounds.ts';
+import type { Bounds } from '../../src/features/checker/logic/exhaustive/bounds.ts';
 import type { Action } from '../../src/engine/action.ts';
 import type { Protocol } from '../../src/engine/protocol.ts';
 import type { World } from '../../src/engine/world.ts';

@@ -1,20 +1,20 @@
 /** What a lecturer and a student do with a lecture that is stored in the browser. */
 import { afterEach, beforeEach, expect, vi } from 'vitest';
-import { deleteLesson, newId, ownLessons } from '../../src/app/parts/own-lessons/own-lessons.ts';
-import { assignmentFor } from '../../src/app/teach/assign/student/assignment.ts';
+import { deleteLesson, newId, ownLessons } from '../../src/app/own-lessons/own-lessons.ts';
+import { assignmentFor } from '../../src/features/teach/assign/student/assignment.ts';
 import { scored, type ScoredExercise } from '../../src/stored/grades/scoring.ts';
-import { startSession } from '../../src/app/teach/assign/student/session.ts';
-import { browserStorage, type WorkStorage } from '../../src/app/teach/assign/student/storage.ts';
-import { openDraft } from '../../src/app/teach/lectures/builder/draft.ts';
-import { prepareLecture } from '../../src/app/teach/lectures/content/load-lecture.ts';
-import { lectureText } from '../../src/app/teach/lectures/share/export.ts';
-import { openEditedPassage } from '../../src/app/teach/lectures/source/edited-passage.ts';
-import { findLecture } from '../../src/app/teach/lectures/storage/find-lecture.ts';
+import { startSession } from '../../src/features/teach/assign/student/session.ts';
+import { browserStorage, type WorkStorage } from '../../src/features/teach/assign/student/storage.ts';
+import { openDraft } from '../../src/features/teach/lectures/builder/draft.ts';
+import { prepareLecture } from '../../src/features/teach/lectures/content/load-lecture.ts';
+import { lectureText } from '../../src/features/teach/lectures/share/export.ts';
+import { openEditedPassage } from '../../src/features/teach/lectures/source/edited-passage.ts';
+import { findLecture } from '../../src/features/teach/lectures/storage/find-lecture.ts';
 import {
   addLecture,
   deleteLecture,
   savedLectures,
-} from '../../src/app/teach/lectures/storage/saved-lectures.ts';
+} from '../../src/features/teach/lectures/storage/saved-lectures.ts';
 import { CURRENT_RELEASE } from '../../src/course/lesson/course/version.ts';
 import { parseLecture } from '../../src/course/lecture/parse.ts';
 import { stubIndexedDb } from './indexed-db.ts';

@@ -1,5 +1,5 @@
 /** Opens the app's pages in component tests. */
-import { App } from '../../src/app/root/App.tsx';
+import { App } from '../../src/site/App.tsx';
 import { all, click, eventually, settle, show, text, textOf } from './dom.ts';
 
 /** Waits for a page that loads its content after its code. */

@@ -3,7 +3,7 @@ import { fingerprintOf } from '../../src/engine/fingerprint.ts';
 import type { LessonPlayer } from '../../src/playback/player/lesson-player.ts';
 import { isOffScript } from '../../src/playback/player/position.ts';
 import { shownBeside } from '../../src/playback/player/shown-beside.ts';
-import { setAudience } from '../../src/app/parts/stop/audience.ts';
+import { setAudience } from '../../src/app/stop/audience.ts';
 import { prepareWhatIfs } from '../../src/playback/player/what-if.ts';
 import type { Audience } from '../../src/playback/player/lesson-player-types.ts';
 

@@ -1,7 +1,7 @@
 /** Starts servers on the loopback interface for tests and benchmarks. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { listen } from '../../src/node/cli/site/server.ts';
+import { listen } from '../../src/cli/site/server.ts';
 
 export interface ServerProcess {
   readonly pid: number;

@@ -1,5 +1,5 @@
 /** Fills in the lab's Setup form at random. */
-import { optionFieldsOf, sizeChoicesOf, startOptionsOf } from '../../src/app/experiment/lab/setup/draft.ts';
+import { optionFieldsOf, sizeChoicesOf, startOptionsOf } from '../../src/features/lab-setup/draft.ts';
 import type { OptionSpec, Protocol, Scenario } from '../../src/engine/protocol.ts';
 import type { Options } from '../../src/engine/world.ts';
 import { openSetup } from '../../src/playback/lab/open-setup.ts';

@@ -1,5 +1,5 @@
 /** Random runs whose faults have ended, for the liveness tests. */
-import { mixedOptions } from '../../src/simulator/checker/models.ts';
+import { mixedOptions } from '../../src/features/checker/logic/models.ts';
 import { randomWalk } from '../../src/simulator/drivers/random-walk.ts';
 import { act, latest, type Run } from '../../src/simulator/drivers/run.ts';
 import { setupOf } from '../../src/simulator/drivers/setup.ts';

@@ -1,7 +1,10 @@
 /** A short lecture with one item of most kinds, which takes its steps from the sample lesson. */
 import { vi } from 'vitest';
-import { checkText } from '../../src/app/create/editor/check-text.ts';
-import { type LoadedLecture, prepareLecture } from '../../src/app/teach/lectures/content/load-lecture.ts';
+import { checkText } from '../../src/features/editor/check-text.ts';
+import {
+  type LoadedLecture,
+  prepareLecture,
+} from '../../src/features/teach/lectures/content/load-lecture.ts';
 import { parseLecture } from '../../src/course/lecture/parse.ts';
 import { fakeTime } from './fake-time.ts';
 import { SAMPLE_LESSON } from './sample-lesson.ts';

@@ -1,7 +1,7 @@
 /** Computes what the lab can show of a run, and throws if any part of it does. */
-import { listEvents } from '../../src/app/parts/explanation/event-list.ts';
-import { Figure } from '../../src/app/parts/workbench/Figure.tsx';
-import { ruleEffectsAt } from '../../src/app/parts/workbench/rule-effects.ts';
+import { listEvents } from '../../src/app/explanation/event-list.ts';
+import { Figure } from '../../src/app/workbench/Figure.tsx';
+import { ruleEffectsAt } from '../../src/app/workbench/rule-effects.ts';
 import { answerTo, questionsAbout } from '../../src/playback/explanation/answers/questions.ts';
 import { explainPresent } from '../../src/playback/explanation/outcomes/present.ts';
 import { outcomeAt, type PlaceInRun } from '../../src/playback/explanation/situation.ts';

@@ -1,9 +1,9 @@
 /** The checks that the slow tier makes for every cluster size and pair of options. Each returns what went wrong. */
-import { choicesOf, writeModel } from '../../src/simulator/checker/models.ts';
-import { type Origin, RandomSearch } from '../../src/simulator/checker/random/random-search.ts';
-import { replicasOf } from '../../src/simulator/checker/random/phase-groups.ts';
-import { Rng } from '../../src/simulator/checker/rng.ts';
-import { ProgressSearch } from '../../src/simulator/checker/timed/progress-search.ts';
+import { choicesOf, writeModel } from '../../src/features/checker/logic/models.ts';
+import { type Origin, RandomSearch } from '../../src/features/checker/logic/random/random-search.ts';
+import { replicasOf } from '../../src/features/checker/logic/random/phase-groups.ts';
+import { Rng } from '../../src/features/checker/logic/rng.ts';
+import { ProgressSearch } from '../../src/features/checker/logic/timed/progress-search.ts';
 import { monitored } from '../../src/simulator/drivers/monitor.ts';
 import { act, advance, latest, type Run, startRun } from '../../src/simulator/drivers/run.ts';
 import { setupOf } from '../../src/simulator/drivers/setup.ts';

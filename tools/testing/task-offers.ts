@@ -1,5 +1,5 @@
 /** The moves that a task's page offers, taken from the lists that its menus render. */
-import { liarInTask } from '../../src/app/parts/workbench/liar.ts';
+import { liarInTask } from '../../src/app/workbench/liar.ts';
 import { taskCommands } from '../../src/course/lesson/task/available-moves.ts';
 import { allows, canSettle, type Move } from '../../src/course/lesson/task/moves.ts';
 import type { OpenTask } from '../../src/course/lesson/task/task.ts';

@@ -1,5 +1,5 @@
 /** Random runs in which every timer fires exactly when it is due, for protocols that rely on clocks. */
-import { Rng } from '../../src/simulator/checker/rng.ts';
+import { Rng } from '../../src/features/checker/logic/rng.ts';
 import { act, latest, type Run, startRun, tick } from '../../src/simulator/drivers/run.ts';
 import { type Action, linksBetween } from '../../src/engine/action.ts';
 import type { Protocol } from '../../src/engine/protocol.ts';

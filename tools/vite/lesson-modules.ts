@@ -12,7 +12,7 @@ import { syllabusIds } from '../course/syllabus-items.ts';
 import { inTopicOrder, readTopics } from '../../src/course/lesson/course/topics.ts';
 import { allProtocols } from '../../src/protocols/index.ts';
 import { checkedLesson, keepChecked } from '../course/check-cache.ts';
-import { lessonText } from '../../src/node/cli/lesson-file.ts';
+import { lessonText } from '../../src/cli/lesson-file.ts';
 import { lessonFiles, topicOf } from './course-index.ts';
 import type { Generated } from './generated.ts';
 import { referenceCode, type ReferenceModule } from './reference-modules.ts';

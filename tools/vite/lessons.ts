@@ -31,7 +31,7 @@ const resolved = (list: string): string => `\0${list}`;
 
 /** Sources that affect how lessons run or are indexed. A change reloads the page. */
 const SIMULATOR =
-  /\/src\/(engine|simulator|protocols|course\/lesson|app\/learn\/(search|reference|summary))\/.*\.(ts|yaml)$/;
+  /\/src\/(engine|simulator|protocols|course\/lesson|features\/(search|reference)|app\/summary)\/.*\.(ts|yaml)$/;
 
 const GENERATOR = pathOfUrl(new URL('lesson-modules.ts', import.meta.url));
 

@@ -9,24 +9,24 @@ type Entries = Readonly<Partial<Record<OfflinePart, readonly string[]>>>;
 
 /**
  * The modules, imported on demand, at which a part begins. The course is all that the page reaches without passing one.
- * `src/app/root/offline-parts.ts` says which pages store a part.
+ * `src/site/offline-parts.ts` says which pages store a part.
  */
 const ENTRIES: Entries = {
   teaching: [
-    'src/app/teach/overview/TeachPage.tsx',
-    'src/app/teach/assign/AssignPage.tsx',
+    'src/features/teach/overview/TeachPage.tsx',
+    'src/features/teach/assign/AssignPage.tsx',
     // The player of lectures belongs to the course, because it plays the demonstrations too.
-    'src/app/teach/lectures/builder/BuilderPage.tsx',
-    'src/app/teach/lectures/decks/pdf.ts',
-    'src/app/teach/lectures/decks/pdf-resource-urls.ts',
+    'src/features/teach/lectures/builder/BuilderPage.tsx',
+    'src/features/teach/lectures/decks/pdf.ts',
+    'src/features/teach/lectures/decks/pdf-resource-urls.ts',
     // An update stores them before it takes over, so that a saved lecture finds its edition offline.
     ...EDITION_MODULES,
   ],
-  editor: ['src/app/create/editor/WritePage.tsx', 'src/app/teach/lectures/source/SourcePage.tsx'],
+  editor: ['src/features/editor/WritePage.tsx', 'src/features/teach/lectures/source/SourcePage.tsx'],
   build: [
-    'src/app/create/build/BuildPage.tsx',
-    'src/app/create/build/OwnProtocol.tsx',
-    'src/app/create/recording/RecordingPage.tsx',
+    'src/features/build/BuildPage.tsx',
+    'src/features/build/OwnProtocol.tsx',
+    'src/features/recorder/RecordingPage.tsx',
   ],
 };
 

@@ -3,14 +3,14 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { build, type Plugin } from 'vite';
 import { filesBelow, join, resolve } from '../../src/node/files/paths.ts';
 import type { OfflinePart, SiteFile } from '../../src/app/shell/service-worker/parts.ts';
-import { checksOf, revisionOf, SERVICE_WORKER, withPrecached } from '../../src/node/cli/site/precache.ts';
+import { checksOf, revisionOf, SERVICE_WORKER, withPrecached } from '../../src/cli/site/precache.ts';
 import { builtFiles, contentOf } from './built-files.ts';
 import { partsOfFiles } from './offline-parts.ts';
 
 const SOURCE = 'src/app/shell/service-worker/worker.ts';
 
 /** A site without a class server never loads the code for voting by phone. `withVoting` adds it to the list. */
-export const CLASS_CODE = /\/src\/(app\/teach\/class|playback\/voting)\/|\/socket\.io-/;
+export const CLASS_CODE = /\/src\/features\/teach\/class\/|\/socket\.io-/;
 
 export function offline(): Plugin {
   let publicDir = '';

@@ -1,7 +1,7 @@
 /** Adapts pdf.js to the content security policy, and packs it for the single file. */
 import { build, type Plugin } from 'vite';
 
-const READER = 'src/app/teach/lectures/decks/pdf.ts';
+const READER = 'src/features/teach/lectures/decks/pdf.ts';
 
 /**
  * Without WebAssembly, pdf.js imports its JPEG 2000 decoder from an address that it computes. This names the module instead, so

@@ -2,15 +2,15 @@
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import { join } from '../../src/node/files/paths.ts';
-import type { Exams } from '../../src/app/learn/exam/exam.ts';
-import type { GlossaryEntry } from '../../src/app/parts/glossary/glossary.ts';
-import type { Relative } from '../../src/app/parts/glossary/relative.ts';
+import type { Exams } from '../../src/features/practice/exam/exam.ts';
+import type { GlossaryEntry } from '../../src/app/glossary/glossary.ts';
+import type { Relative } from '../../src/app/glossary/relative.ts';
 import {
   type ProtocolNotes,
   type ProtocolSummary,
   summarize,
   withFullViewModel,
-} from '../../src/app/learn/reference/protocols/summary.ts';
+} from '../../src/features/reference/protocols/summary.ts';
 import {
   examDocuments,
   lessonDocuments,
@@ -19,17 +19,17 @@ import {
   type SearchDocument,
   type SubjectsOf,
   termDocument,
-} from '../../src/app/learn/search/documents.ts';
-import { labDocuments } from '../../src/app/learn/search/lab-documents.ts';
-import { STUDY_PAGES, TOOL_PAGES } from '../../src/app/learn/search/pages.ts';
-import { addDocuments, createIndex, saveIndex } from '../../src/app/learn/search/search-index.ts';
-import { tasksOf } from '../../src/app/learn/summary/task-list.ts';
+} from '../../src/features/search/documents.ts';
+import { labDocuments } from '../../src/features/search/lab-documents.ts';
+import { STUDY_PAGES, TOOL_PAGES } from '../../src/features/search/pages.ts';
+import { addDocuments, createIndex, saveIndex } from '../../src/features/search/search-index.ts';
+import { tasksOf } from '../../src/app/summary/task-list.ts';
 import type { World } from '../../src/engine/world.ts';
 import type { Puzzle } from '../../src/course/lesson/course/puzzle.ts';
 import { readPaths } from '../../src/course/lesson/course/topics.ts';
 import type { Lesson } from '../../src/course/lesson/lesson.ts';
 import { playLesson } from '../../src/course/lesson/playback/playback.ts';
-import { problemKinds } from '../../src/course/practice/catalog.ts';
+import { problemKinds } from '../../src/course/lesson/course/problem-kinds.ts';
 import { allProtocols } from '../../src/protocols/index.ts';
 import { readExams } from '../course/exam-files.ts';
 import { readGlossary } from '../course/glossary-file.ts';
@@ -40,7 +40,7 @@ import { summaryFiles } from '../course/summary-files.ts';
 import { syllabus } from '../course/syllabus-items.ts';
 import { SYNONYMS } from '../course/synonyms.ts';
 import { readDemos } from '../demos/demo-files.ts';
-import { mistakableWords } from '../../src/app/learn/search/spelling.ts';
+import { mistakableWords } from '../../src/features/search/spelling.ts';
 import { englishWords } from '../course/english-words.ts';
 
 // Loaded up front, because Vite's module runner allows no imports once this module has run.

@@ -1,7 +1,7 @@
 /** Finds the step or practice problem that an item refers to. Each function throws an error for the author if there is none. */
 import { didYouMean } from '../../engine/spelling.ts';
 import { budgets, type TimedLesson } from '../lesson/budgets.ts';
-import { isKindId, isSeed, type KindId, kindIds, MAX_SEED } from '../practice/catalog.ts';
+import { isKindId, isSeed, type KindId, kindIds, MAX_SEED } from '../lesson/course/problem-kinds.ts';
 import type { LectureItem } from './lecture.ts';
 
 export interface LessonLibrary<L extends TimedLesson> {

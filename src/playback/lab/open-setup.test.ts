@@ -7,15 +7,10 @@ import { writeProtocolOptions } from '../player/scenario.ts';
 import { allProtocols, protocolCalled } from '../../protocols/index.ts';
 import { pbft } from '../../protocols/pbft/pbft.ts';
 import { raftStates } from '../../protocols/raft/states/model.ts';
-import { questionsAt } from '../../app/experiment/lab/ask/questions.ts';
-import { openingLab } from '../../app/experiment/lab/open-lab.ts';
+import { questionsAt } from '../../features/lab-setup/ask/questions.ts';
+import { openingLab } from '../../app/lab/open-lab.ts';
 import { type OpenRun, openRun } from './open-run.ts';
-import {
-  draftOf,
-  networkOptionsOf,
-  networkProblem,
-  startOptionsOf,
-} from '../../app/experiment/lab/setup/draft.ts';
+import { draftOf, networkOptionsOf, networkProblem, startOptionsOf } from '../../features/lab-setup/draft.ts';
 import { cutsOf } from './network-options.ts';
 
 const raft = (await protocolCalled('raft'))!;

@@ -1,6 +1,6 @@
 /**
  * The pages, each with the way its address is read and written. `Route` is derived from this table, and the compiler
- * checks that `app/root` has a component for each.
+ * checks that `src/site` has a component for each.
  */
 import { ENGINE_REVISION } from './engine-revision.ts';
 import type { WrittenTrack } from '../player/position.ts';

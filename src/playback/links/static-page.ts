@@ -1,4 +1,4 @@
-/** The pages that a build writes as plain HTML: what src/app/root/prerender renders, and src/node/cli/site/pages publishes. */
+/** The pages that a build writes as plain HTML: what src/site/prerender renders, and src/cli/site/pages publishes. */
 import type { Protocol } from '../../engine/protocol.ts';
 import type { CourseTopic } from '../../course/lesson/course/catalog.ts';
 import type { Lesson } from '../../course/lesson/lesson.ts';

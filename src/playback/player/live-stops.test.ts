@@ -2,9 +2,9 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { lessonsOnFile } from '../../../tools/course/lessons-on-file.ts';
 import { addressOf, type LessonRoute, openLesson } from '../../stored/links/open-lesson.ts';
-import { liveStopView } from '../../app/parts/stop/live-stop-view.ts';
-import { narratedMoves } from '../../app/parts/stop/narrated-moves.ts';
-import { askWhy, closeAnswer } from '../../app/parts/workbench/shown-explanation.ts';
+import { liveStopView } from '../../app/stop/live-stop-view.ts';
+import { narratedMoves } from '../../app/stop/narrated-moves.ts';
+import { askWhy, closeAnswer } from '../../app/workbench/shown-explanation.ts';
 import { type Lesson, plainProse } from '../../course/lesson/lesson.ts';
 import { printedSteps } from '../../course/lesson/printed.ts';
 import { checkLesson, readLesson } from '../../course/lesson/read.ts';

@@ -9,8 +9,8 @@ import { allProtocols } from '../../protocols/index.ts';
 import { readRoute } from '../links/route.ts';
 import type { LessonPlayer } from './lesson-player.ts';
 import { restoreLessonState, saveLessonState } from './lesson-state.ts';
-import { setAudience } from '../../app/parts/stop/audience.ts';
-import { embeddedLesson } from '../../app/teach/embed/embedded-lesson.ts';
+import { setAudience } from '../../app/stop/audience.ts';
+import { embeddedLesson } from '../../features/teach/embed/embedded-lesson.ts';
 import { nextMessage } from '../../simulator/timeline/timeline.ts';
 
 const protocols = await allProtocols();

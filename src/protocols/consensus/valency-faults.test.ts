@@ -2,7 +2,7 @@
 // @module-tag search
 import { expect } from 'vitest';
 import { RUNS, testRandomRuns } from '../../../tools/testing/random-runs.ts';
-import { Rng } from '../../simulator/checker/rng.ts';
+import { Rng } from '../../features/checker/logic/rng.ts';
 import { setupOf } from '../../simulator/drivers/setup.ts';
 import type { Action } from '../../engine/action.ts';
 import { enabled, faults } from '../../engine/enabled.ts';

@@ -1,7 +1,7 @@
 /** Runs in virtual time, long enough for failure detection: single links are cut in one or both directions, and messages are lost. */
 import { expect } from 'vitest';
 import { RUNS, testRandomRuns } from '../../../tools/testing/random-runs.ts';
-import { mixedOptions } from '../../simulator/checker/models.ts';
+import { mixedOptions } from '../../features/checker/logic/models.ts';
 import { act, advance, latest, startRun } from '../../simulator/drivers/run.ts';
 import { setupOf } from '../../simulator/drivers/setup.ts';
 import { roll } from '../../engine/random.ts';

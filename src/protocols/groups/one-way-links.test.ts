@@ -1,7 +1,7 @@
 /** One member loses any set of its links, in either direction. The others can all reach each other. */
 import { expect, it } from 'vitest';
 import { RUNS, testRandomRuns } from '../../../tools/testing/random-runs.ts';
-import { Rng } from '../../simulator/checker/rng.ts';
+import { Rng } from '../../features/checker/logic/rng.ts';
 import { act, advance, latest, startRun } from '../../simulator/drivers/run.ts';
 import { setupOf } from '../../simulator/drivers/setup.ts';
 import type { Link } from '../../engine/action.ts';

@@ -1,6 +1,6 @@
 /** Compares the incremental judges with a search of the whole history, after every reply of random histories. */
 import { expect, it } from 'vitest';
-import { Rng } from '../../simulator/checker/rng.ts';
+import { Rng } from '../../features/checker/logic/rng.ts';
 import { afterReply, afterRequest, afterUnrequested, NO_REQUESTS, unjudgedKey } from './client-history.ts';
 import { linearization, type Operation } from './linearizable.ts';
 import { aborted, holding, invoked, returned } from './register-judge.ts';

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { playLines } from '../../../tools/testing/scenes.ts';
 import { roll } from '../../engine/random.ts';
 import { nodeOf } from '../../engine/world.ts';
-import { mixedOptions } from '../../simulator/checker/models.ts';
+import { mixedOptions } from '../../features/checker/logic/models.ts';
 import { monitored, withLemmas } from '../../simulator/drivers/monitor.ts';
 import { act, advance, latest, startRun, tick } from '../../simulator/drivers/run.ts';
 import { setupOf } from '../../simulator/drivers/setup.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { questionsOf } from '../../course/lesson/questions.ts';
 import { sampleLesson } from '../../../tools/testing/sample-lesson.ts';
-import { isStateOf } from '../../app/teach/embed/embedded-view.ts';
+import { isStateOf } from '../../features/teach/embed/embedded-view.ts';
 import type { LessonRecord } from './lesson-record.ts';
 import { gradeByPosition } from './positional-record.ts';
 

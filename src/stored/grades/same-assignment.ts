@@ -3,7 +3,7 @@ import { questionChanges } from 'virtual:question-changes';
 import { originalQuestion } from './copied-questions.ts';
 import { currentQuestion } from '../ids/redirects.ts';
 import { idOfTitle } from '../../course/lecture/lecture.ts';
-import { isKindId } from '../../course/practice/catalog.ts';
+import { isKindId } from '../../course/lesson/course/problem-kinds.ts';
 import { assignedLesson } from './bundled.ts';
 import { answersToCopies, exerciseKey, type ScoredExercise } from './scoring.ts';
 import { readWork } from './suspend-data.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { studentKey } from '../../app/teach/assign/identity.ts';
+import { studentKey } from '../../features/teach/assign/identity.ts';
 import { mergedWork, NO_WORK, scored, totalsOf, withKeys, type WorkEntry } from './scoring.ts';
 
 const exercises = withKeys(

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { digest } from '../../course/lesson/ids/digest.ts';
-import { range } from '../../course/practice/lists.ts';
+import { range } from '../../features/practice/logic/lists.ts';
 import { type Exercise, MAX_EXERCISES, mergedWork, scored, type StudentWork, withKeys } from './scoring.ts';
 import { readWork, writeWork } from './suspend-data.ts';
 

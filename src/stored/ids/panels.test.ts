@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { expect, it } from 'vitest';
-import { EMPTY_SCREEN, requestSchemas } from '../../playback/voting/messages.ts';
+import { EMPTY_SCREEN, requestSchemas } from '../../features/teach/class/logic/messages.ts';
 import { withCurrentPanels } from './panels.ts';
 
 it('accepts the earlier names of panels from a lecturer’s older page', () => {

@@ -2,8 +2,8 @@ import { expect, it, vi } from 'vitest';
 import { CURRENT_RELEASE } from '../../course/lesson/course/version.ts';
 import { readRoute } from '../../playback/links/route.ts';
 import type { LessonRoute } from './open-lesson.ts';
-import { frameFor } from '../../app/parts/share/link/LinkSection.tsx';
-import { readEmbedParams } from '../../app/teach/embed/address.ts';
+import { frameFor } from '../../app/share/LinkSection.tsx';
+import { readEmbedParams } from '../../features/teach/embed/address.ts';
 import { withImpliedEdition } from './frame-edition.ts';
 
 it.each([

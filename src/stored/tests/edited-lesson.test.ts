@@ -2,12 +2,12 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { observe } from '../../../tools/release/observe.ts';
 import { openLink, own, parsed, play, sourceOf } from '../../../tools/release/test-support.ts';
-import { embeddedLesson } from '../../app/teach/embed/embedded-lesson.ts';
+import { embeddedLesson } from '../../features/teach/embed/embedded-lesson.ts';
 import type { LessonRecord } from '../grades/lesson-record.ts';
-import { answersIn, keepAnswers } from '../../app/parts/course/answers.ts';
+import { answersIn, keepAnswers } from '../../app/course/answers.ts';
 import { addressOf } from '../links/open-lesson.ts';
-import { resetProgress } from '../../app/root/home/progress-file.ts';
-import { allProgress, noteProgress } from '../../app/parts/course/progress.ts';
+import { resetProgress } from '../../site/home/progress-file.ts';
+import { allProgress, noteProgress } from '../../app/course/progress.ts';
 import { addIds, missingIds } from '../../course/lesson/ids/add-ids.ts';
 import { type Lesson, plain } from '../../course/lesson/lesson.ts';
 import { parseLesson } from '../../course/lesson/parser/parse.ts';

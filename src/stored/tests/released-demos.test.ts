@@ -4,7 +4,7 @@ import { readDemos } from '../../../tools/demos/demo-files.ts';
 import type { DemoFixture } from '../../../tools/release/demos.ts';
 import { observe } from '../../../tools/release/observe.ts';
 import { course, fixture, openLink, play, sourceOf, onOwnRun } from '../../../tools/release/test-support.ts';
-import { embeddedLesson } from '../../app/teach/embed/embedded-lesson.ts';
+import { embeddedLesson } from '../../features/teach/embed/embedded-lesson.ts';
 import { changesIn } from '../lectures/changes.ts';
 import { withItemChanged } from '../../course/lecture/edits.ts';
 import { parseLecture } from '../../course/lecture/parse.ts';

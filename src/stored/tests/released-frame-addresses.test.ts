@@ -5,7 +5,7 @@ import type { ReleasedLesson, ReleasedStep } from '../../../tools/release/script
 import { fixture, play, releasesWith } from '../../../tools/release/test-support.ts';
 import { answerAll, goTo, openFrame } from '../../../tools/testing/frames.ts';
 import { rearranged, reviseCourse } from '../../../tools/testing/revised-course.ts';
-import type { LessonFrame } from '../../app/teach/embed/lesson-frame.ts';
+import type { LessonFrame } from '../../features/teach/embed/lesson-frame.ts';
 import type { Demo } from '../../course/lesson/course/demo.ts';
 import { questionsOf } from '../../course/lesson/questions.ts';
 import { EARLIER_RELEASES } from '../editions/releases.ts';

@@ -8,7 +8,7 @@ import type { RecordFixture } from '../../../tools/release/fixtures.ts';
 import type { ReleasedLesson } from '../../../tools/release/scripts.ts';
 import { answerAll, goTo, openFrame } from '../../../tools/testing/frames.ts';
 import { reviseCourse } from '../../../tools/testing/revised-course.ts';
-import type { LessonFrame } from '../../app/teach/embed/lesson-frame.ts';
+import type { LessonFrame } from '../../features/teach/embed/lesson-frame.ts';
 import type { LessonRecord } from '../grades/lesson-record.ts';
 import { gradedQuestionsOf } from '../../course/lesson/questions.ts';
 import { movedLessons } from '../ids/moved-lessons.ts';

@@ -7,10 +7,10 @@ import { course } from '../../../tools/release/test-support.ts';
 import { answerAll } from '../../../tools/testing/frames.ts';
 import { stubLocalStorage } from '../../../tools/testing/local-storage.ts';
 import { reviseCourse } from '../../../tools/testing/revised-course.ts';
-import { assignmentFor } from '../../app/teach/assign/student/assignment.ts';
+import { assignmentFor } from '../../features/teach/assign/student/assignment.ts';
 import { lessonAssignmentId } from '../grades/bundled.ts';
-import { lectureOf } from '../../app/teach/assign/export/sources.ts';
-import { csvRows, gradebooksOf } from '../../app/teach/assign/results/gradebook.ts';
+import { lectureOf } from '../../features/teach/assign/export/sources.ts';
+import { csvRows, gradebooksOf } from '../../features/teach/assign/results/gradebook.ts';
 import {
   exerciseKey,
   itemKey,
@@ -19,14 +19,14 @@ import {
   type StudentWork,
   totalsOf,
 } from '../grades/scoring.ts';
-import { resumeFromFile, resumeInBrowser, resumeInLms } from '../../app/teach/assign/student/resume.ts';
-import { lmsStorage } from '../../app/teach/assign/student/scorm.ts';
-import type { AssignmentSession } from '../../app/teach/assign/student/session.ts';
-import { browserStorage } from '../../app/teach/assign/student/storage.ts';
+import { resumeFromFile, resumeInBrowser, resumeInLms } from '../../features/teach/assign/student/resume.ts';
+import { lmsStorage } from '../../features/teach/assign/student/scorm.ts';
+import type { AssignmentSession } from '../../features/teach/assign/student/session.ts';
+import { browserStorage } from '../../features/teach/assign/student/storage.ts';
 import { readWork, writeWork } from '../grades/suspend-data.ts';
-import { changesInLecture } from '../../app/teach/lectures/content/lesson-library.ts';
-import { type LoadedLecture, prepareLecture } from '../../app/teach/lectures/content/load-lecture.ts';
-import { findLecture, isReadyMade } from '../../app/teach/lectures/storage/find-lecture.ts';
+import { changesInLecture } from '../../features/teach/lectures/content/lesson-library.ts';
+import { type LoadedLecture, prepareLecture } from '../../features/teach/lectures/content/load-lecture.ts';
+import { findLecture, isReadyMade } from '../../features/teach/lectures/storage/find-lecture.ts';
 import { withAccepted } from '../lectures/changes.ts';
 import { withItemsAt } from '../../course/lecture/edits.ts';
 import { emptyLecture, type Lecture, newItem } from '../../course/lecture/lecture.ts';

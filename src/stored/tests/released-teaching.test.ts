@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { join } from '../../node/files/paths.ts';
 import { csvText } from '../../course/lesson/files/csv.ts';
-import { votesTable } from '../../playback/voting/votes-table.ts';
-import { openMemoryStore } from '../../node/class-server/memory-store.ts';
-import { Rooms } from '../../node/class-server/rooms.ts';
+import { votesTable } from '../../features/teach/class/logic/votes-table.ts';
+import { openMemoryStore } from '../../features/teach/class/node/memory-store.ts';
+import { Rooms } from '../../features/teach/class/node/rooms.ts';
 import {
   type JournalFixture,
   type LectureFixture,
@@ -17,16 +17,16 @@ import type { TeachingFixture } from '../../../tools/release/teaching-storage.ts
 import { fixture, protocols, releasesWith } from '../../../tools/release/test-support.ts';
 import { readResults } from '../grades/results-file.ts';
 import { scored, totalsOf } from '../grades/scoring.ts';
-import { assignmentFor } from '../../app/teach/assign/student/assignment.ts';
-import { browserStorage } from '../../app/teach/assign/student/storage.ts';
+import { assignmentFor } from '../../features/teach/assign/student/assignment.ts';
+import { browserStorage } from '../../features/teach/assign/student/storage.ts';
 import { readWork } from '../grades/suspend-data.ts';
-import { prepareLecture } from '../../app/teach/lectures/content/load-lecture.ts';
+import { prepareLecture } from '../../features/teach/lectures/content/load-lecture.ts';
 import { parseLecture } from '../../course/lecture/parse.ts';
-import { problemKinds } from '../../course/practice/catalog.ts';
-import { generateProblem } from '../../course/practice/generate.ts';
-import { grade } from '../../course/practice/grade.ts';
+import { problemKinds } from '../../course/lesson/course/problem-kinds.ts';
+import { generateProblem } from '../../features/practice/logic/generate.ts';
+import { grade } from '../../features/practice/logic/grade.ts';
 import { EARLIER_RELEASES } from '../editions/releases.ts';
-import { CLASS_LIMITS } from '../../playback/voting/limits.ts';
+import { CLASS_LIMITS } from '../../features/teach/class/logic/limits.ts';
 import { restoreLecture } from '../lectures/restore-lecture.ts';
 
 describe.each(releasesWith('teaching'))('of %s', (release) => {

@@ -65,5 +65,9 @@ test('pages do not style the classes of views', () => {
       .flatMap(([name]) => (/^(figure|panels)/.test(name) ? [] : [name])),
   );
   expect(ofViews.size).toBeGreaterThan(300);
-  expect(classesIn('src/app/').filter(([name]) => ofViews.has(name))).toEqual([]);
+  expect(
+    ['app', 'features', 'site']
+      .flatMap((folder) => classesIn(`src/${folder}/`))
+      .filter(([name]) => ofViews.has(name)),
+  ).toEqual([]);
 });

@@ -9,7 +9,7 @@ import { contextAt } from '../../../src/playback/explanation/claims/claim.ts';
 import { standingOf } from '../../../src/playback/explanation/claims/entries.ts';
 import { workloadOf } from '../../../src/playback/lab/workload.ts';
 import { allProtocols } from '../../../src/protocols/index.ts';
-import { mixedOptions } from '../../../src/simulator/checker/models.ts';
+import { mixedOptions } from '../../../src/features/checker/logic/models.ts';
 import { isBeyondRules } from '../../../src/simulator/drivers/dead-end.ts';
 import { faultRatesOf, randomWalkFrom } from '../../../src/simulator/drivers/random-walk.ts';
 import { act, advance, latest, type Run, startRun } from '../../../src/simulator/drivers/run.ts';

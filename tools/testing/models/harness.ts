@@ -5,20 +5,20 @@ import type { Options, World } from '../../../src/engine/world.ts';
 import type { Moment } from '../../../src/simulator/timeline/timeline.ts';
 import { latest, startRun } from '../../../src/simulator/drivers/run.ts';
 import { setupOf } from '../../../src/simulator/drivers/setup.ts';
-import { BreadthFirst } from '../../../src/simulator/checker/exhaustive/breadth-first.ts';
-import { type Bounds, DEFAULT_BOUNDS } from '../../../src/simulator/checker/exhaustive/bounds.ts';
+import { BreadthFirst } from '../../../src/features/checker/logic/exhaustive/breadth-first.ts';
+import { type Bounds, DEFAULT_BOUNDS } from '../../../src/features/checker/logic/exhaustive/bounds.ts';
 import type {
   ExhaustiveOptions,
   ExhaustiveSearch,
-} from '../../../src/simulator/checker/exhaustive/exhaustive.ts';
-import { MessageSetSearch } from '../../../src/simulator/checker/exhaustive/message-set.ts';
-import { writeModel } from '../../../src/simulator/checker/models.ts';
+} from '../../../src/features/checker/logic/exhaustive/exhaustive.ts';
+import { MessageSetSearch } from '../../../src/features/checker/logic/exhaustive/message-set.ts';
+import { writeModel } from '../../../src/features/checker/logic/models.ts';
 import {
   type OpenStart,
   type Search,
   searching,
   type SearchOutcome,
-} from '../../../src/simulator/checker/search.ts';
+} from '../../../src/features/checker/logic/search.ts';
 
 export type Mode = 'unreduced' | 'per-message' | 'message-set' | 'merged';
 

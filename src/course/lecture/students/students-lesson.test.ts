@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { demosOnFile } from '../../../../tools/demos/demos-on-file.ts';
-import { demoMarkdown } from '../../../app/create/editor/demo-markdown.ts';
+import { demoMarkdown } from '../../../features/editor/demo-markdown.ts';
 import { fingerprint } from '../../../engine/fingerprint.ts';
 import { filesBelow } from '../../../node/files/paths.ts';
 import { protocolCalled } from '../../../protocols/index.ts';
@@ -14,7 +14,7 @@ import { widened } from '../passage.ts';
 import { writeStudentsLesson } from './students-lesson.ts';
 import { readWithSource } from '../../../stored/lessons/for-students.ts';
 
-const FILES = ['lessons', 'src/app/create/editor/gallery'].flatMap((folder) =>
+const FILES = ['lessons', 'src/features/editor/gallery'].flatMap((folder) =>
   filesBelow(folder)
     .filter((name) => name.endsWith('.md') && !name.endsWith('README.md'))
     .map((name) => `${folder}/${name}`),

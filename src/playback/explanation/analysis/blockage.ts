@@ -1,7 +1,7 @@
 /** Judges whether what blocks a run will last. */
-import { type Blockage, blockageIn } from '../../../simulator/checker/quorums/blockage.ts';
-import { hasConnectedQuorum } from '../../../simulator/checker/quorums/connected-quorum.ts';
-import { lacksQuorum, isStranded, reachesIn } from '../../../simulator/checker/quorums/reach.ts';
+import { type Blockage, blockageIn } from '../../../simulator/liveness/blockage.ts';
+import { hasConnectedQuorum } from '../../../simulator/liveness/connected-quorum.ts';
+import { lacksQuorum, isStranded, reachesIn } from '../../../simulator/liveness/reach.ts';
 import { latest, type Run } from '../../../simulator/drivers/run.ts';
 import { isActive } from '../../../engine/node-faults.ts';
 import { commonQuorum } from '../../../engine/quorum.ts';
@@ -9,7 +9,7 @@ import { type NodeId, nodeOf, type World } from '../../../engine/world.ts';
 import { waitsAt } from '../../../simulator/timeline/waits.ts';
 import { hasDecided } from './decided.ts';
 import type { Forecast } from './forecast.ts';
-import { longestTimer } from '../../../simulator/checker/timed/stall.ts';
+import { longestTimer } from '../../../simulator/liveness/stall.ts';
 
 export function blockageAt(run: Run, index: number, unserved: readonly NodeId[]): Blockage | undefined {
   const { protocol, branch } = run;

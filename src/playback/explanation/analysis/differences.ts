@@ -1,5 +1,5 @@
 /** Compares the results of two futures. What happens alike in both is no effect of the action. */
-import { absentees, reachesIn } from '../../../simulator/checker/quorums/reach.ts';
+import { absentees, reachesIn } from '../../../simulator/liveness/reach.ts';
 import { latest, type Run } from '../../../simulator/drivers/run.ts';
 import type { Value } from '../../../engine/declarations.ts';
 import { entryAt, isSameValue } from '../../../engine/facts.ts';

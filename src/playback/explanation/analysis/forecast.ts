@@ -1,7 +1,7 @@
 /** Continues a run out of sight until it has settled, to learn what an action leads to. */
-import { obstacleAt, reachesIn, lacksQuorum, isStranded } from '../../../simulator/checker/quorums/reach.ts';
-import { longestTimer } from '../../../simulator/checker/timed/stall.ts';
-import { timeScale } from '../../../simulator/checker/timed/time-scale.ts';
+import { obstacleAt, reachesIn, lacksQuorum, isStranded } from '../../../simulator/liveness/reach.ts';
+import { longestTimer } from '../../../simulator/liveness/stall.ts';
+import { timeScale } from '../../../simulator/liveness/time-scale.ts';
 import { act, forkRun, latest, type Run, tick, type Workload } from '../../../simulator/drivers/run.ts';
 import type { Action } from '../../../engine/action.ts';
 import { isSameValue, keepsLogs } from '../../../engine/facts.ts';

@@ -1,6 +1,6 @@
 /** Finds the fewest actions that end a stall, by trying them in a simulation. */
-import type { Blockage } from '../../../simulator/checker/quorums/blockage.ts';
-import { reachesIn, isStranded } from '../../../simulator/checker/quorums/reach.ts';
+import type { Blockage } from '../../../simulator/liveness/blockage.ts';
+import { reachesIn, isStranded } from '../../../simulator/liveness/reach.ts';
 import { act, forkRun, latest, type Run } from '../../../simulator/drivers/run.ts';
 import type { Action } from '../../../engine/action.ts';
 import { isActive } from '../../../engine/node-faults.ts';

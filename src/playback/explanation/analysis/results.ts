@@ -1,5 +1,5 @@
 /** What a future achieves, in terms that do not depend on its timing. */
-import { longestTimer } from '../../../simulator/checker/timed/stall.ts';
+import { longestTimer } from '../../../simulator/liveness/stall.ts';
 import { latest, type Run } from '../../../simulator/drivers/run.ts';
 import type { Value } from '../../../engine/declarations.ts';
 import { entryAt, isSameValue } from '../../../engine/facts.ts';

@@ -1,7 +1,7 @@
 /** Compares a stall with the run without the action, to tell what may be given as its reason. */
 import { traitsOf } from '../../../engine/action.ts';
-import type { Blockage } from '../../../simulator/checker/quorums/blockage.ts';
-import { absentees, lacksQuorum } from '../../../simulator/checker/quorums/reach.ts';
+import type { Blockage } from '../../../simulator/liveness/blockage.ts';
+import { absentees, lacksQuorum } from '../../../simulator/liveness/reach.ts';
 import { latest } from '../../../simulator/drivers/run.ts';
 import { decidesOnce } from '../../lab/workload.ts';
 import { hasDecided } from './decided.ts';

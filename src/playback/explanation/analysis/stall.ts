@@ -1,6 +1,6 @@
 /** Finds the moment that shows a stall, and the repair that ends it. */
-import type { Blockage } from '../../../simulator/checker/quorums/blockage.ts';
-import { reachesIn } from '../../../simulator/checker/quorums/reach.ts';
+import type { Blockage } from '../../../simulator/liveness/blockage.ts';
+import { reachesIn } from '../../../simulator/liveness/reach.ts';
 import { latest } from '../../../simulator/drivers/run.ts';
 import { indexOf, type NodeId, nodeOf, type World } from '../../../engine/world.ts';
 import { type ContactAttempt, failedAttempts, missedBy } from './attempt.ts';

@@ -2,7 +2,7 @@
 import { isSameValue } from '../../../engine/facts.ts';
 import { listInWords, plural, withVerb } from '../../../engine/words.ts';
 import { type NodeId, nodeOf } from '../../../engine/world.ts';
-import { reachesIn } from '../../../simulator/checker/quorums/reach.ts';
+import { reachesIn } from '../../../simulator/liveness/reach.ts';
 import type { Discard } from '../analysis/discards.ts';
 import { keyEventAt } from '../analysis/events.ts';
 import { type Forecast, waitingIn } from '../analysis/forecast.ts';

@@ -1,5 +1,5 @@
 /** Claims about an entry of a log, or about the value of a protocol that decides once. */
-import { highestEpoch } from '../../../simulator/checker/timed/time-scale.ts';
+import { highestEpoch } from '../../../simulator/liveness/time-scale.ts';
 import type { EntryFacts } from '../../../engine/declarations.ts';
 import {
   type CommittedEntry,

@@ -1,5 +1,5 @@
 /** The claim that says why a takeover needs more than one epoch. */
-import { reachesIn } from '../../../simulator/checker/quorums/reach.ts';
+import { reachesIn } from '../../../simulator/liveness/reach.ts';
 import { leadersOf } from '../../../engine/facts.ts';
 import { listInWords, withVerb } from '../../../engine/words.ts';
 import { type NodeId, nodeOf } from '../../../engine/world.ts';

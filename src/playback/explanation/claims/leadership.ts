@@ -1,6 +1,6 @@
 /** Claims about who leads, and why there is an election. */
-import { absenceInWords } from '../../../simulator/checker/quorums/reach-in-words.ts';
-import { absentees, reachesIn } from '../../../simulator/checker/quorums/reach.ts';
+import { absenceInWords } from '../../../simulator/liveness/reach-in-words.ts';
+import { absentees, reachesIn } from '../../../simulator/liveness/reach.ts';
 import { entryAt, type Leader, leadersOf, newestOf } from '../../../engine/facts.ts';
 
 import { teachingOf } from '../../../engine/teaching.ts';

@@ -1,6 +1,6 @@
 /** Claims that link an action to its outcome: the messages that it stops, or why it stops none that matter. */
-import { absenceInWords } from '../../../simulator/checker/quorums/reach-in-words.ts';
-import { absentees, obstacleAt } from '../../../simulator/checker/quorums/reach.ts';
+import { absenceInWords } from '../../../simulator/liveness/reach-in-words.ts';
+import { absentees, obstacleAt } from '../../../simulator/liveness/reach.ts';
 import { latest } from '../../../simulator/drivers/run.ts';
 import { isSameValue } from '../../../engine/facts.ts';
 import { isActive } from '../../../engine/node-faults.ts';

@@ -1,6 +1,6 @@
 /** Claims about a dropped message, and about what makes up for it. */
-import { absenceInWords } from '../../../simulator/checker/quorums/reach-in-words.ts';
-import { absentees } from '../../../simulator/checker/quorums/reach.ts';
+import { absenceInWords } from '../../../simulator/liveness/reach-in-words.ts';
+import { absentees } from '../../../simulator/liveness/reach.ts';
 import type { Run } from '../../../simulator/drivers/run.ts';
 import { isSameValue } from '../../../engine/facts.ts';
 import { isWaiting } from '../../../engine/node-faults.ts';

@@ -1,5 +1,5 @@
 /** Claims about a network that is slower or less reliable than the cluster was set up for. */
-import { reachesIn } from '../../../simulator/checker/quorums/reach.ts';
+import { reachesIn } from '../../../simulator/liveness/reach.ts';
 import { isCut, nodeOf, slownessOf } from '../../../engine/world.ts';
 import { listInWords } from '../../../engine/words.ts';
 import { type MessageRecord, messagesUpTo } from '../../../simulator/timeline/messages.ts';

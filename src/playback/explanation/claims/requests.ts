@@ -1,5 +1,5 @@
 /** Claims about clients, and about the requests that they could still make. */
-import { isStranded } from '../../../simulator/checker/quorums/reach.ts';
+import { isStranded } from '../../../simulator/liveness/reach.ts';
 import { latest } from '../../../simulator/drivers/run.ts';
 import { isActive } from '../../../engine/node-faults.ts';
 import { needsOf } from '../../../engine/quorum.ts';

@@ -1,13 +1,13 @@
 /** Claims about a run that is stuck. */
-import type { Blockage } from '../../../simulator/checker/quorums/blockage.ts';
-import { absenceInWords, shortfallInWords } from '../../../simulator/checker/quorums/reach-in-words.ts';
+import type { Blockage } from '../../../simulator/liveness/blockage.ts';
+import { absenceInWords, shortfallInWords } from '../../../simulator/liveness/reach-in-words.ts';
 import {
   type Absentee,
   absentees,
   isStranded,
   lacksQuorum,
   reachesIn,
-} from '../../../simulator/checker/quorums/reach.ts';
+} from '../../../simulator/liveness/reach.ts';
 import type { Moment } from '../../../simulator/timeline/timeline.ts';
 import { isActive, isWaiting } from '../../../engine/node-faults.ts';
 import { teachingOf } from '../../../engine/teaching.ts';

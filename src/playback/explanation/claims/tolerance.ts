@@ -1,10 +1,5 @@
 /** Claims about a fault that the protocol tolerates. Their moment is the end of the run with the fault. */
-import {
-  absentees,
-  lacksQuorum,
-  type QuorumReach,
-  reachesIn,
-} from '../../../simulator/checker/quorums/reach.ts';
+import { absentees, lacksQuorum, type QuorumReach, reachesIn } from '../../../simulator/liveness/reach.ts';
 import { latest } from '../../../simulator/drivers/run.ts';
 import { isActive } from '../../../engine/node-faults.ts';
 import { collectorsOf, needsOf } from '../../../engine/quorum.ts';

@@ -1,6 +1,6 @@
 /** Claims about what a node waits for. */
-import { absenceInWords } from '../../../simulator/checker/quorums/reach-in-words.ts';
-import { absentees } from '../../../simulator/checker/quorums/reach.ts';
+import { absenceInWords } from '../../../simulator/liveness/reach-in-words.ts';
+import { absentees } from '../../../simulator/liveness/reach.ts';
 import { displayName } from '../../../engine/view-model.ts';
 import { listInWords } from '../../../engine/words.ts';
 import { type NodeId, nodeOf } from '../../../engine/world.ts';

@@ -1,5 +1,5 @@
 /** Says what the user's action changes, why, and whether anything is lost. */
-import { lacksQuorum } from '../../../simulator/checker/quorums/reach.ts';
+import { lacksQuorum } from '../../../simulator/liveness/reach.ts';
 
 import { compare, type Difference, resultsIn } from '../analysis/differences.ts';
 import { isReplicaResult } from '../analysis/results.ts';

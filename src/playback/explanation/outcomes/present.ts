@@ -1,5 +1,5 @@
 /** Explains where a run stands, without a forecast. That suits a user who schedules every message. */
-import { lacksQuorum } from '../../../simulator/checker/quorums/reach.ts';
+import { lacksQuorum } from '../../../simulator/liveness/reach.ts';
 import { type Run } from '../../../simulator/drivers/run.ts';
 import { blockageAt } from '../analysis/blockage.ts';
 import { hasDecided } from '../analysis/decided.ts';

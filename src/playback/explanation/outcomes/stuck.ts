@@ -1,5 +1,5 @@
 /** Explains a run in which some node gets no result: who waits, why, and what would repair it. */
-import { lacksQuorum } from '../../../simulator/checker/quorums/reach.ts';
+import { lacksQuorum } from '../../../simulator/liveness/reach.ts';
 import { latest } from '../../../simulator/drivers/run.ts';
 import { messagesUpTo } from '../../../simulator/timeline/messages.ts';
 import { isActive } from '../../../engine/node-faults.ts';

@@ -2,7 +2,7 @@
  * Tells a story by answering the reader's questions in turn. Each has a list of possible answers, most specific first,
  * and takes the first that the run bears out and that has not been said.
  */
-import { obstacleAt } from '../../../simulator/checker/quorums/reach.ts';
+import { obstacleAt } from '../../../simulator/liveness/reach.ts';
 import type { Action } from '../../../engine/action.ts';
 import { leadersOf } from '../../../engine/facts.ts';
 import { ownersOf } from '../analysis/differences.ts';

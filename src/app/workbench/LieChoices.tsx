@@ -1,0 +1,43 @@
+/** What a liar will tell each node, with every choice one press away. */
+import type { ReactElement } from 'react';
+import { adversaryOf } from '../../engine/equivocation.ts';
+import type { NodeId, World } from '../../engine/world.ts';
+import type { Player } from '../../playback/player/player.ts';
+
+interface LieChoicesProps {
+  readonly player: Player;
+  readonly world: World;
+  readonly node: NodeId;
+  /** Offers only that many words, besides silence. */
+  readonly most?: number | undefined;
+}
+
+export function LieChoices({ player, world, node, most }: LieChoicesProps): ReactElement | null {
+  if (!(node in world.byzantine)) return null;
+  const statements = adversaryOf(player.protocol).statements(world, node);
+  if (statements.length === 0) return null;
+  return (
+    <div className="lie-choices" role="group" aria-label="What it will send">
+      {statements.map(({ to, about, now, choices, instead }) => {
+        const label = about === undefined ? `To ${to}` : `To ${to} about ${about}`;
+        return (
+          <div key={label} role="group" aria-label={label}>
+            <span aria-hidden="true">{label}</span>
+            <div className="picture-switch">
+              {[...new Set([...choices.slice(0, most), now, undefined])].map((word) => (
+                <button
+                  key={word ?? ''}
+                  type="button"
+                  aria-pressed={word === now}
+                  onClick={() => word !== now && player.act({ kind: 'turn', node, way: instead(word) })}
+                >
+                  {word ?? 'nothing'}
+                </button>
+              ))}
+            </div>
+          </div>
+        );
+      })}
+    </div>
+  );
+}

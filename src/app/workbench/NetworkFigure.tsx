@@ -1,0 +1,53 @@
+/** Loads and renders the pictures of a running system: the ring, the logs, or the scenery that a protocol asks for. */
+import type { ReactElement } from 'react';
+import type { Picture } from '../../course/lesson/picture.ts';
+import { load } from '../../engine/on-demand.ts';
+import type { Protocol } from '../../engine/protocol.ts';
+import type { CampView, CampViewProps } from '../../views/figures/camp/View.tsx';
+import { completeViewModel } from '../../views/shared/drawing/complete-view-model.ts';
+import type { ValencyView } from '../../views/figures/valency/View.tsx';
+import type { TicketOfficeView } from '../../views/figures/ticket-office/View.tsx';
+import { fetched, loads } from '../../views/ui/lazy.tsx';
+
+const Ring = fetched(async () => (await import('../../views/figures/network/View.tsx')).NetworkView, null);
+export const LogsFigure = fetched(
+  async () => (await import('../../views/figures/network/logs/View.tsx')).LogsView,
+  null,
+);
+loads.add(Ring.fetch).add(LogsFigure.fetch);
+
+/** The sceneries loaded so far. */
+const here: {
+  camp?: typeof CampView;
+  'ticket-office'?: typeof TicketOfficeView;
+  valency?: typeof ValencyView;
+} = {};
+
+/** Loads the protocol's pictures, then returns the protocol. Given the `first` one to be shown, it does not wait for the other. */
+export async function withFigure<P extends Protocol | undefined>(protocol: P, first?: Picture): Promise<P> {
+  if (!protocol) return protocol;
+  const { scenery } = protocol.viewModel;
+  if (scenery === 'camp') {
+    // Prefetch its panel, so that the layout does not shift later.
+    void Promise.all([import('./Panels.tsx'), import('../../views/panels/received/View.tsx')]);
+    here.camp ??= (await import('../../views/figures/camp/View.tsx')).CampView;
+  } else if (scenery === 'ticket-office')
+    here['ticket-office'] ??= (await import('../../views/figures/ticket-office/View.tsx')).TicketOfficeView;
+  else if (scenery === 'valency')
+    here.valency ??= (await import('../../views/figures/valency/View.tsx')).ValencyView;
+  else {
+    const needed = first === undefined ? [Ring, LogsFigure] : [first === 'logs' ? LogsFigure : Ring];
+    await Promise.all(needed.map((figure) => figure.fetch()));
+  }
+  // Prefetch the rest of the view model for the panels, and the reasons for explanations.
+  Promise.all([completeViewModel(protocol.viewModel), load(protocol.teaching)]).catch(() => undefined);
+  return protocol;
+}
+
+/** For a scenery, it throws unless `withFigure` has finished. */
+export function NetworkFigure(props: CampViewProps): ReactElement {
+  const { scenery } = props.viewModel;
+  const View = scenery ? here[scenery] : Ring;
+  if (!View) throw new Error('the figure of this protocol was never fetched');
+  return <View {...props} />;
+}

@@ -1,0 +1,23 @@
+/** Chooses the main picture. */
+import type { ReactElement } from 'react';
+import type { Player } from '../../playback/player/player.ts';
+import { picturesOffered } from './panel-choice.ts';
+import type { PictureChoice } from './picture-choice.ts';
+
+interface PictureSwitchProps extends PictureChoice {
+  readonly player: Player;
+}
+
+/** These are buttons and not radios, because the arrow keys must go on turning a lesson's pages. */
+export function PictureSwitch({ player, main, requested, choose }: PictureSwitchProps): ReactElement {
+  const choices = picturesOffered(player.protocol.viewModel, player.moment().world, requested);
+  return (
+    <div className="picture-switch" role="group" aria-label="Picture">
+      {choices.map(({ id, title }) => (
+        <button key={id} type="button" aria-pressed={id === main} onClick={() => choose(id)}>
+          {title}
+        </button>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,21 @@
+/** Chooses the quorums that a picture outlines. */
+import type { Quorum } from '../../engine/view-model.ts';
+import { isReticent } from '../../views/shared/labels/weakening-note.ts';
+import type { Marks } from '../../views/shared/subject/marks.ts';
+
+const NONE: readonly Quorum[] = [];
+
+/** A subject's own quorums replace those that the run has `formed`. While the reader has a move to make, only its target is marked. */
+export function shownQuorums(marks: Marks, index: number, formed: readonly Quorum[]): readonly Quorum[] {
+  const { subject } = marks;
+  return subject?.at === index && (subject.quorums.length > 0 || isReticent(marks) || marks.hidesQuorums)
+    ? subject.quorums.map(({ members, label = 'quorum', isPartial }) => ({
+        members,
+        says: label,
+        decides: !isPartial,
+        tone: 'accent',
+      }))
+    : marks.invited
+      ? NONE
+      : formed;
+}

@@ -1,0 +1,69 @@
+import { readFileSync } from 'node:fs';
+import { degrees, PDFDocument, PDFName, PDFRawStream } from '@cantoo/pdf-lib';
+import { expect, it } from 'vitest';
+import { textInFile } from '../../e2e/decks/text-in-file.ts';
+import type { DeckPage } from '../course/lecture/pages.ts';
+import { deckPagesOf } from '../course/lecture/second-screen.ts';
+import { copyPages, inspectPdf, type PdfFacts, readPdfPages } from './pdf-pages.ts';
+
+const fixture = (name: string): Uint8Array => new Uint8Array(readFileSync(`e2e/fixtures/decks/${name}.pdf`));
+const pagesOf = async (bytes: Uint8Array) => ((await inspectPdf(bytes)) as PdfFacts).pagesWithNotes!;
+const pdfWithoutNotes = (bytes: Uint8Array, pages: readonly DeckPage[]) =>
+  copyPages(
+    bytes,
+    pages.map((page, i) => ({ number: i + 1, page })),
+  );
+
+/** As pdfpages or a printer driver leaves it: each page is one form, on a sheet that is turned for display. */
+async function wrappedAndTurned(bytes: Uint8Array): Promise<Uint8Array> {
+  const pdf = await PDFDocument.create();
+  for (const form of await pdf.embedPages((await PDFDocument.load(bytes)).getPages())) {
+    const page = pdf.addPage([form.height, form.width]);
+    page.drawPage(form, { x: form.height, rotate: degrees(90) });
+    page.setRotation(degrees(90));
+  }
+  return pdf.save();
+}
+
+it.each([
+  ['pdfLaTeX', /ontheexam/, () => Promise.resolve(fixture('beamer-notes'))],
+  ['XeLaTeX', /SECRET/, () => Promise.resolve(fixture('xelatex-notes'))],
+  ['forms on turned pages', /ontheexam/, () => wrappedAndTurned(fixture('beamer-notes'))],
+])('keeps the slides of %s, and no word of the notes', async (_, secret, load) => {
+  const bytes = await load();
+  const pages = await pagesOf(bytes);
+  const copy = (await pdfWithoutNotes(bytes, pages))!;
+  expect(await textInFile(bytes)).toMatch(secret);
+  expect(await textInFile(copy)).not.toMatch(secret);
+  expect(deckPagesOf(await readPdfPages(copy))).toEqual(
+    pages.map(({ title, text, aspect }) => ({ title, text, aspect: expect.closeTo(aspect) as number })),
+  );
+  // The deck is named after its bytes, so a site that is built again keeps its addresses.
+  expect(Buffer.from(copy).equals((await pdfWithoutNotes(bytes, pages))!)).toBe(true);
+});
+
+it('leaves out an image that only the notes show', async () => {
+  const imagesIn = async (bytes: Uint8Array): Promise<number> =>
+    (await PDFDocument.load(bytes)).context
+      .enumerateIndirectObjects()
+      .filter(([, one]) => one instanceof PDFRawStream && one.dict.has(PDFName.of('Width'))).length;
+  const bytes = fixture('xelatex-notes');
+  const copy = (await pdfWithoutNotes(bytes, await pagesOf(bytes)))!;
+  expect([await imagesIn(bytes), await imagesIn(copy)]).toEqual([2, 1]);
+});
+
+it('refuses a file in which one line of text runs through both halves', async () => {
+  const pdf = await PDFDocument.load(fixture('beamer-notes'));
+  pdf.getPage(0).drawText(`Slide${' '.repeat(80)}secret`, { x: 20, y: 20, size: 24 });
+  const bytes = await pdf.save();
+  expect(await pdfWithoutNotes(bytes, await pagesOf(bytes))).toBeUndefined();
+});
+
+it.each(['chinese-beamer', 'codecs', 'frames-fixed', 'japanese'])('copies some pages of %s', async (name) => {
+  const pages = deckPagesOf(await readPdfPages(fixture(name)));
+  const kept = pages.map((page, i) => ({ number: i + 1, page })).filter(({ number }) => number % 2 === 1);
+  const copy = (await copyPages(fixture(name), kept))!;
+  expect((await readPdfPages(copy)).map(({ pieces }) => pieces.length)).toEqual(
+    (await readPdfPages(fixture(name))).filter((_, i) => i % 2 === 0).map(({ pieces }) => pieces.length),
+  );
+});

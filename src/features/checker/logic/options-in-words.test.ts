@@ -1,0 +1,21 @@
+import { expect, it } from 'vitest';
+import { allProtocols } from '../../../protocols/index.ts';
+import { raft } from '../../../protocols/raft/raft.ts';
+import { optionsInWords } from './options-in-words.ts';
+
+it.each([
+  [{}, /Off: No-op/],
+  [{ noop: ['true'] }, /On: No-op/],
+  [{ reads: ['read-index'] }, /On: No-op/],
+  [{ lease: ['90'] }, /On: No-op/],
+  [{ followerReads: ['false', 'true'] }, /Varied: No-op/],
+])('names an option that others imply by its effect: %j', (values, words) => {
+  expect(optionsInWords(raft, values)).toMatch(words);
+});
+
+it('can say of every liveness rule why progress needs it, except for the lease, which only saves time', async () => {
+  const unexplained = Object.values(await allProtocols()).flatMap(({ switches }) =>
+    Object.keys(switches).filter((id) => switches[id]!.breaks.length === 0 && !switches[id]!.stalls),
+  );
+  expect(unexplained).toEqual(['SW-LEASE']);
+});

@@ -1,0 +1,62 @@
+/** The adversary game: a run by hand with a goal. Its state follows from the current branch. */
+import type { Protocol } from '../../engine/protocol.ts';
+import { clearHistory } from '../player/history.ts';
+import type { Player } from '../player/player.ts';
+import type { Branch } from '../../simulator/timeline/timeline.ts';
+import { type Goal, isReached } from './goal.ts';
+
+/** The state of a game at one moment. */
+export interface Game {
+  /** The moment before the first move, after the scenario, the clock's last event and any rule switches. */
+  readonly base: number;
+  /** Moves made since `base`. */
+  readonly steps: number;
+  /** The first moment at which the goal was reached; undefined if it has not been yet. */
+  readonly won: number | undefined;
+}
+
+/** The moment before the first move, on a branch whose scenario ends at `start`. */
+export function baseOf({ moments, firstFork }: Branch, start: number): number {
+  return Math.max(
+    Math.min(start, firstFork ?? start),
+    moments.findLastIndex(({ by, action }) => by !== 'user' || action?.kind === 'switch'),
+  );
+}
+
+/** Leaves exactly this rule off, apart from those that the scenario is about. */
+function switchOffOnly(player: Player, start: number, rule: string): boolean {
+  player.finish();
+  const { off } = player.moment().world;
+  const kept = [rule, ...player.store.getState().runs[0]!.branch.moments[start]!.world.off];
+  const changed = [
+    ...off.filter((one) => !kept.includes(one)),
+    ...(rule === '' || off.includes(rule) ? [] : [rule]),
+  ];
+  if (changed.length === 0) return false;
+  player.act(...changed.map((one) => ({ kind: 'switch', rule: one, on: off.includes(one) }) as const));
+  player.finish();
+  return true;
+}
+
+/** Begins after moment `index`. `rule` is the one to switch off, or empty. */
+export function beginGame(player: Player, start: number, index: number, rule: string): void {
+  player.dispatch({ kind: 'continue-from', index });
+  switchOffOnly(player, start, rule);
+  clearHistory(player.history);
+}
+
+/** The run goes on from here, so it gets its rules back. */
+export function endGame(player: Player, start: number): void {
+  if (switchOffOnly(player, start, ''))
+    player.store.setState({ notice: 'The game has ended, and its rule is on again.' });
+}
+
+/** The state of the game at moment `index`. */
+export function gameAt(protocol: Protocol, branch: Branch, start: number, index: number, goal: Goal): Game {
+  const base = baseOf(branch, start);
+  const isWon = (at: number): boolean => isReached(protocol, goal, branch.moments[at]!);
+  // A reachability goal may hold only briefly, so find the first moment at which it held.
+  let won: number | undefined;
+  for (let at = base + 1; at <= index && won === undefined; at++) if (isWon(at)) won = at;
+  return { base, steps: Math.max(0, (won ?? index) - base), won };
+}
