@@ -15,11 +15,11 @@ module.exports = {
     packages: ['@floating-ui/dom', 'd3-*', 'framer-motion', 'react', 'react-dom'],
   },
   course: {
-    uses: ['engine', 'protocols', 'api', 'simulator'],
+    uses: ['engine', 'protocols', 'simulator'],
     parts: ['encoding', 'lesson', 'lecture'],
     packages: [
       ...['mdast*', 'micromark-extension-*', 'image-meta', 'temml', 'yaml', 'fflate', 'valibot'],
-      ...['@jitl/quickjs-*', 'quickjs-emscripten-core', 'sucrase', '@cantoo/pdf-lib', 'js-base64'],
+      ...['@cantoo/pdf-lib', 'js-base64'],
     ],
   },
   playback: {
@@ -32,18 +32,8 @@ module.exports = {
   app: {
     uses: [...WITHOUT_PAGES, 'views'],
     parts: [
-      ...[
-        'shell',
-        'project',
-        'own-lessons',
-        'workbench',
-        'explanation',
-        'course',
-        'glossary',
-        'stop',
-        'share',
-      ],
-      ...['controls', 'presentation', 'dialogs', 'lesson', 'task', 'summary', 'puzzles', 'lab'],
+      ...['shell', 'project', 'own-lessons', 'workbench', 'explanation', 'course', 'glossary', 'stop'],
+      ...['share', 'controls', 'presentation', 'dialogs', 'lesson', 'task', 'summary', 'puzzles', 'lab'],
     ],
     packages: ['*'],
   },
@@ -52,9 +42,8 @@ module.exports = {
     parts: [
       ...['export', 'checker', 'lab-setup', 'comparisons', 'reference', 'practice', 'search'],
       ...['editor', 'build', 'recorder'],
-      ...['embed', 'class', 'lectures', 'demos', 'assign', 'class-setup', 'overview'].map(
-        (part) => `teach/${part}`,
-      ),
+      ...['teach/embed', 'teach/class', 'teach/lectures', 'teach/demos', 'teach/assign'],
+      ...['teach/class-setup', 'teach/overview'],
     ],
     packages: ['*'],
   },
