@@ -24,7 +24,7 @@ const FORBIDDEN = [
 
 const EXCEPTIONS = [
   // What earlier releases stored.
-  'compat/state-fields.ts',
+  'links/state-fields.ts',
   // The defaults of users' protocols that declare nothing.
   'api/facts-from-view-model.ts',
   // Short labels for the protocols that its chart compares.

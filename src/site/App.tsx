@@ -39,7 +39,9 @@ const OwnLesson = fetched(async () => (await import('../features/editor/OwnLesso
 const DemosPage = fetched(async () => (await import('../features/teach/demos/DemosPage.tsx')).DemosPage);
 const OtherPages = fetched(async () => (await import('./OtherPages.tsx')).OtherPages);
 const SearchDialog = lazyPart(async () => (await import('../features/search/SearchDialog.tsx')).SearchDialog);
-const ShareDialog = lazyPart(async () => (await import('../features/export/ShareDialog.tsx')).ShareDialog);
+const share = {
+  Dialog: lazyPart(async () => (await import('../features/export/ShareDialog.tsx')).ShareDialog),
+};
 const UpdateOffer = lazyPart(async () => (await import('../app/shell/UpdateOffer.tsx')).UpdateOffer, {
   isWanted: () => false,
 });
@@ -66,7 +68,7 @@ export function App(): ReactElement {
       >
         <PhoneVotingContext value={phoneVoting}>
           <BackupContext value={downloadBackup}>
-            <ShareContext value={ShareDialog}>
+            <ShareContext value={share}>
               <Page route={route} />
             </ShareContext>
           </BackupContext>

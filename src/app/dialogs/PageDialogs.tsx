@@ -19,12 +19,12 @@ export interface PageDialogsProps extends ShownRuns {
 export function PageDialogs({ page, ...shown }: PageDialogsProps): ReactElement {
   const { dialog, setDialog } = page;
   const { player, lesson } = shown;
-  const ShareDialog = use(ShareContext);
+  const share = use(ShareContext);
   const onClose = (): void => setDialog(undefined);
   return (
     <>
       {dialog === 'partition' && <PartitionDialog player={player} onClose={onClose} />}
-      {dialog === 'share' && <ShareDialog {...shown} onClose={onClose} />}
+      {dialog === 'share' && <share.Dialog {...shown} onClose={onClose} />}
       {dialog === 'help' && (
         <HelpDialog protocol={player.protocol} world={player.moment().world} onClose={onClose} />
       )}

@@ -20,4 +20,6 @@ export interface ShareDialogProps extends ShownRuns {
   readonly onClose: () => void;
 }
 
-export const ShareContext = createContext<ComponentType<ShareDialogProps>>(() => null);
+export const ShareContext = createContext<{ readonly Dialog: ComponentType<ShareDialogProps> }>({
+  Dialog: () => null,
+});
