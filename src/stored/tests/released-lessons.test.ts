@@ -19,22 +19,27 @@ describe.each(releasesWith('lesson-files'))('of %s', (release) => {
     releasesWith('figures').includes(release) ? fixture<FiguresFixture[]>(release, 'figures') : [],
   );
 
-  // CI takes all files of the last release, and every third of the others.
+  // CI takes all files of the last release, and every third of the others. It also takes a task whose solution
+  // goes on after the violation.
   const isLast = release === releasesWith('lesson-files')[0];
   for (const [i, file] of Object.keys(files).entries())
-    it(`accepts ${file} as released`, { tags: isLast || i % 3 === 0 ? [] : ['slow'] }, async () => {
-      const parsed = await restoreLessonFile(files[file]!, { isReleased: true });
-      if (!parsed.ok) throw new Error(problemLine(file, parsed.problems[0]!));
-      const { lesson } = parsed;
-      const beside = lesson.beside && (await protocolCalled(lesson.beside.protocol));
-      const protocol = (await protocolCalled(lesson.protocol))!;
-      const checked = checkLesson(lesson, protocol, beside);
-      expect(checked.problems.map((problem) => problemLine(file, problem))).toEqual([]);
-      expect(figureHashes(lesson, protocol, checked, readFigure)).toEqual({
-        ...figures.get(lesson.id),
-        ...CORRECTED_FIGURES[`${release} ${lesson.id}`],
-      });
-    });
+    it(
+      `accepts ${file} as released`,
+      { tags: isLast || i % 3 === 0 || file.includes('why-every-rule') ? [] : ['slow'] },
+      async () => {
+        const parsed = await restoreLessonFile(files[file]!, { isReleased: true });
+        if (!parsed.ok) throw new Error(problemLine(file, parsed.problems[0]!));
+        const { lesson } = parsed;
+        const beside = lesson.beside && (await protocolCalled(lesson.beside.protocol));
+        const protocol = (await protocolCalled(lesson.protocol))!;
+        const checked = checkLesson(lesson, protocol, beside);
+        expect(checked.problems.map((problem) => problemLine(file, problem))).toEqual([]);
+        expect(figureHashes(lesson, protocol, checked, readFigure)).toEqual({
+          ...figures.get(lesson.id),
+          ...CORRECTED_FIGURES[`${release} ${lesson.id}`],
+        });
+      },
+    );
 });
 
 describe.each(releasesWith('demo-copies'))('of %s', (release) => {

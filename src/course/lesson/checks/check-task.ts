@@ -140,9 +140,13 @@ function checkSolution(open: OpenTask, report: Report): void {
   const { run, solvedAfter } = attempt(open, solution, task.line, report);
   const rule = open.violated(run.branch, latest(run).index);
   const [unmet] = open.unmet(run.branch, latest(run).index);
+  // A property can be violated before any node has heard of it, and a solution may let the news arrive.
+  const surplus = solution
+    .slice(solvedAfter)
+    .filter(({ move }) => latest(run).broken.length === 0 || !['deliver', 'settle'].includes(move.kind));
   if (rule) report(rule.line, rule.column, 'the solution violates this rule');
   else if (unmet) report(unmet.line, unmet.column, 'the solution does not meet this goal');
-  else if (solvedAfter !== solution.length)
+  else if (solvedAfter === undefined || surplus.length > 0)
     report(
       task.line,
       1,
