@@ -29,7 +29,7 @@ beforeAll(() => {
   });
   symlinkSync(resolve('node_modules'), join(root, 'node_modules'), 'junction');
   const { files } = JSON.parse(readFileSync('package.json', 'utf8')) as { files: string[] };
-  for (const path of ['package.json', ...files.filter((name) => name.startsWith('src/cli/'))])
+  for (const path of ['package.json', ...files.filter((name) => name.endsWith('/go'))])
     cpSync(path, join(root, path), { recursive: true });
 });
 beforeEach(() => {

@@ -29,6 +29,8 @@ import { lessonHandout } from '../../features/export/handout/lesson-handout.ts';
 import { presentingStore } from '../shell/presenting.ts';
 import { SummaryPage } from '../summary/SummaryPage.tsx';
 import { LessonPage } from './LessonPage.tsx';
+import { ShareContext } from '../dialogs/share-context.ts';
+import { ShareDialog } from '../../features/export/ShareDialog.tsx';
 
 withCleanPage();
 afterEach(() => presentingStore.setState(presentingStore.getInitialState(), true));
@@ -38,10 +40,13 @@ const WHY = 'S2 and S3 are a majority.';
 
 const openAt = (step: string, stopNumber = 0): Promise<void> =>
   show(
-    <LessonPage
-      {...sample}
-      route={{ page: 'lesson', lesson: 'sample', step, stopNumber, userActions: '' }}
-    />,
+    <ShareContext value={{ Dialog: ShareDialog }}>
+      {' '}
+      <LessonPage
+        {...sample}
+        route={{ page: 'lesson', lesson: 'sample', step, stopNumber, userActions: '' }}
+      />
+    </ShareContext>,
   );
 
 const node = (id: string): HTMLElement => all(`.node-body[data-node=${id}]`)[0]!;
