@@ -9,19 +9,25 @@ import { restoreLessonFile } from '../lessons/restore-lesson.ts';
 const pinned = (name: string, { script, steps }: Lesson): string =>
   `${name} ${script!} ${digest(JSON.stringify(steps.map(({ id, stops }) => [id, stops])), 6)}\n`;
 
+const releases = releasesWith('lesson-files');
+
 // A release only adds a file here. No line of an existing one may change.
-it.each(releasesWith('lesson-files'))('the files of %s keep their hashes and ids', async (release) => {
-  const files = ['lesson-files', 'demo-copies']
-    .filter((kind) => releasesWith(kind).includes(release))
-    .flatMap((kind) => Object.entries(fixture<Record<string, string>>(release, kind)));
-  let listed = '';
-  for (const [name, text] of files) {
-    const parsed = await restoreLessonFile(text, { isReleased: true });
-    if (!parsed.ok) throw new Error(`${name}: ${parsed.problems[0]!.message}`);
-    listed += pinned(name, parsed.lesson);
-  }
-  await expect(listed).toMatchFileSnapshot(`hashes/${release}.txt`);
-});
+for (const release of releases) {
+  // CI takes the last release, and the first, which has the most old spellings.
+  const tags = [releases[0], releases.at(-1)].includes(release) ? [] : ['slow'];
+  it(`the files of ${release} keep their hashes and ids`, { tags }, async () => {
+    const files = ['lesson-files', 'demo-copies']
+      .filter((kind) => releasesWith(kind).includes(release))
+      .flatMap((kind) => Object.entries(fixture<Record<string, string>>(release, kind)));
+    let listed = '';
+    for (const [name, text] of files) {
+      const parsed = await restoreLessonFile(text, { isReleased: true });
+      if (!parsed.ok) throw new Error(`${name}: ${parsed.problems[0]!.message}`);
+      listed += pinned(name, parsed.lesson);
+    }
+    await expect(listed).toMatchFileSnapshot(`hashes/${release}.txt`);
+  });
+}
 
 // A line changes only with the actions or the stops of its lesson.
 it('today’s lessons and demonstrations have the listed hashes and ids', async () => {
