@@ -67,11 +67,13 @@ function compile(text: string, topic: string): Compiled {
 
 export function lessonModule(file: string): Generated {
   const compiled = compile(lessonText(file), topicOf(file));
-  return 'problems' in compiled
-    ? { file, problems: compiled.problems }
-    : {
-        code: `export const lesson = ${JSON.stringify(compiled.lesson)};`,
-      };
+  if ('problems' in compiled) return { file, problems: compiled.problems };
+  const { lesson } = compiled;
+  const picture =
+    protocols[lesson.protocol]!.viewModel.scenery ?? (lesson.steps[0]?.focus === 'logs' ? 'logs' : 'network');
+  return {
+    code: `export const lesson = ${JSON.stringify(lesson)}, picture = "${picture}";`,
+  };
 }
 
 /** Generates a reference module from the lessons that parse. A broken one is reported where it is loaded. */

@@ -8,6 +8,7 @@ import { completeViewModel } from '../../views/shared/drawing/complete-view-mode
 import type { ValencyView } from '../../views/figures/valency/View.tsx';
 import type { TicketOfficeView } from '../../views/figures/ticket-office/View.tsx';
 import { fetched, loads } from '../../views/ui/lazy.tsx';
+import type { SystemPicture } from '../../course/lesson/course/catalog.ts';
 
 const Ring = fetched(async () => (await import('../../views/figures/network/View.tsx')).NetworkView, null);
 export const LogsFigure = fetched(
@@ -23,22 +24,29 @@ const here: {
   valency?: typeof ValencyView;
 } = {};
 
+export const fetchPicture: Readonly<Record<SystemPicture, () => Promise<void>>> = {
+  network: Ring.fetch,
+  logs: LogsFigure.fetch,
+  async camp() {
+    // Prefetch its panel, so that the layout does not shift later.
+    void Promise.all([import('./Panels.tsx'), import('../../views/panels/received/View.tsx')]);
+    here.camp ??= (await import('../../views/figures/camp/View.tsx')).CampView;
+  },
+  async 'ticket-office'() {
+    here['ticket-office'] ??= (await import('../../views/figures/ticket-office/View.tsx')).TicketOfficeView;
+  },
+  async valency() {
+    here.valency ??= (await import('../../views/figures/valency/View.tsx')).ValencyView;
+  },
+};
+
 /** Loads the protocol's pictures, then returns the protocol. Given the `first` one to be shown, it does not wait for the other. */
 export async function withFigure<P extends Protocol | undefined>(protocol: P, first?: Picture): Promise<P> {
   if (!protocol) return protocol;
   const { scenery } = protocol.viewModel;
-  if (scenery === 'camp') {
-    // Prefetch its panel, so that the layout does not shift later.
-    void Promise.all([import('./Panels.tsx'), import('../../views/panels/received/View.tsx')]);
-    here.camp ??= (await import('../../views/figures/camp/View.tsx')).CampView;
-  } else if (scenery === 'ticket-office')
-    here['ticket-office'] ??= (await import('../../views/figures/ticket-office/View.tsx')).TicketOfficeView;
-  else if (scenery === 'valency')
-    here.valency ??= (await import('../../views/figures/valency/View.tsx')).ValencyView;
-  else {
-    const needed = first === undefined ? [Ring, LogsFigure] : [first === 'logs' ? LogsFigure : Ring];
-    await Promise.all(needed.map((figure) => figure.fetch()));
-  }
+  const plain: readonly SystemPicture[] =
+    first === undefined ? ['network', 'logs'] : [first === 'logs' ? first : 'network'];
+  await Promise.all((scenery ? [scenery] : plain).map((picture) => fetchPicture[picture]()));
   // Prefetch the rest of the view model for the panels, and the reasons for explanations.
   Promise.all([completeViewModel(protocol.viewModel), load(protocol.teaching)]).catch(() => undefined);
   return protocol;

@@ -1,6 +1,7 @@
 /** Types for the course catalog and for loading bundled lessons. */
 import type { Lesson, Level } from '../lesson.ts';
 import type { Topic, LearningPath } from './topics.ts';
+import type { ViewModel } from '../../../engine/view-model.ts';
 
 /** A lesson's summary on the course map. */
 export interface LessonCard {
@@ -19,10 +20,13 @@ export interface LessonCard {
   readonly isSpecialist?: true;
 }
 
-/** How to load a lesson. Keep it small: every visitor downloads the whole list. */
+/** A picture of the running system: the ring, the logs or a protocol's scenery. */
+export type SystemPicture = 'network' | 'logs' | NonNullable<ViewModel['scenery']>;
+
+/** How to load a lesson, with the name of its first picture. Keep it small: every visitor downloads the whole list. */
 export interface LessonEntry {
   readonly protocol: string;
-  readonly load: () => Promise<{ readonly lesson: Lesson }>;
+  readonly load: () => Promise<{ readonly lesson: Lesson; readonly picture?: SystemPicture }>;
 }
 
 /** A topic and its lessons, in order; a topic may have none yet. */
