@@ -77,7 +77,8 @@ export function FigureDescription(props: FigureDescriptionProps): ReactElement {
   useEffect(() => {
     if (playing) return undefined;
     const timer = setTimeout(() => {
-      if (root.current!.closest('[aria-hidden=true]')) return;
+      // React detaches the element some time before it clears this timer.
+      if (!root.current || root.current.closest('[aria-hidden=true]')) return;
       const picture = pictureOf({ player, viewpoint, shows }, marks);
       setShown({
         text: describePicture(picture).join(' '),
