@@ -131,7 +131,7 @@ test.describe('without the service worker', () => {
   test('an open page prefetches enough to survive a deployment', async ({ page }) => {
     const mistakes = mistakesOf(page);
     // A nested lazy chunk, which is among the last to load.
-    const last = page.waitForResponse(madeOf(/\/ByzantineMenu\./), { timeout: 60_000 });
+    const last = page.waitForResponse(madeOf(/\/panels\/inspector\/View\./), { timeout: 60_000 });
     await page.goto(`${address}#/lesson/raft-one-leader`);
     await expect(figure(page)).toBeVisible();
     await (await last).finished();

@@ -89,25 +89,9 @@ test('a deciding message that is overdue moves into its receiver', async ({ page
   expect(await distances.evaluate((seen) => seen[0]! - seen.at(-1)!)).toBeGreaterThan(0);
 });
 
-test('a violation that loads late pushes no unread line out of sight', async ({ page }) => {
+test('a violation pushes no unread line out of sight', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 640 });
-  await page.route('**/assets/*.js', async (route) => {
-    const response = await route.fetch();
-    if ((await response.text()).includes('status-badge')) {
-      await page.locator('.violation-banner').waitFor({ state: 'attached' });
-      // Long enough for a reader who does not wait for it to scroll once.
-      await page.evaluate(
-        () =>
-          new Promise((done) => {
-            addEventListener('keydown', () => setTimeout(done), { once: true });
-            setTimeout(done, 3000);
-          }),
-      );
-    }
-    await route.fulfill({ response });
-  });
   await arrive(page, '?embed=1#/lesson/paxos-one-acceptor.latest/winners');
-  // The code that follows the text loads on demand too.
   await expect(mainButton(page)).toHaveAccessibleName(/^Continue reading/);
   expect((await page.evaluate(readLesson)).skipped).toEqual([]);
 });
