@@ -78,7 +78,9 @@ export function FigureDescription(props: FigureDescriptionProps): ReactElement {
     if (playing) return undefined;
     const timer = setTimeout(() => {
       // React detaches the element some time before it clears this timer.
-      if (!root.current || root.current.closest('[aria-hidden=true]')) return;
+      const element = root.current;
+      if (element === null) return;
+      if (element.closest('[aria-hidden=true]')) return;
       const picture = pictureOf({ player, viewpoint, shows }, marks);
       setShown({
         text: describePicture(picture).join(' '),
