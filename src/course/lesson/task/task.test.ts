@@ -70,6 +70,23 @@ it.each([
   expect(errorsOf(how, ...lines)).toEqual([expected]);
 });
 
+it('lets a solution go on only after a violation, and only with deliveries', () => {
+  expect(errorsOf('', ':= S2 is candidate', ...solution)).toEqual([
+    "8:1 the task is solved after 1 of the solution's 2 moves",
+  ]);
+  const twoLeaders = [
+    ...['=> reset', '=> switch off SW-VOTE1', '=> timeout S1', '=> timeout S2'],
+    ...['=> deliver RequestVote S1->S3', '=> deliver RequestVoteReply S3->S1'],
+    ':= Election safety is violated',
+    ...['=> deliver RequestVote S2->S3', '=> deliver RequestVoteReply S3->S2'],
+  ];
+  const only = 'only=deliver,crash';
+  expect(errorsOf(only, ...twoLeaders, '=> deliver RequestVote S1->S2')).toEqual([]);
+  expect(errorsOf(only, ...twoLeaders, '=> crash S3')).toEqual([
+    "8:1 the task is solved after 2 of the solution's 3 moves",
+  ]);
+});
+
 const goal = ':= S2 is leader ; S2 is not the leader yet.';
 const detour = ['=> crash S3', '=> restart S3', ...solution];
 
