@@ -1,4 +1,4 @@
-/** The layer rules keep the core from importing this folder. They cannot see a release that it names. */
+/** The layer rules keep the lower layers from importing this folder. They cannot see a release that other code names. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { filesBelow } from '../node/files/paths.ts';
@@ -9,14 +9,12 @@ const RELEASE = new RegExp(
   [String.raw`(?<![§\d.])\b[01]\.\d+\.0\b(?!\.\d)`, ...EARLIER_RELEASES.map(({ name }) => name)].join('|'),
 );
 
-it.each(['engine', 'protocols', 'api', 'simulator', 'views', 'playback'])(
-  'src/%s names no release',
-  (layer) => {
-    const sources = filesBelow(`src/${layer}`).filter((name) => /(?<!\.test)\.(tsx?|css)$/.test(name));
-    expect(sources.length).toBeGreaterThan(0);
-    expect(sources.filter((name) => RELEASE.test(readFileSync(`src/${layer}/${name}`, 'utf8')))).toEqual([]);
-  },
-);
+it('is the only folder that names a release, apart from the lowest one that a lecture file may have', () => {
+  const sources = filesBelow('src').filter((name) => /^(?!stored\/).*(?<!\.test)\.(tsx?|css)$/.test(name));
+  expect(sources.filter((name) => RELEASE.test(readFileSync(`src/${name}`, 'utf8')))).toEqual([
+    'course/lecture/releases.ts',
+  ]);
+});
 
 it.each(EARLIER_RELEASES)('would notice $release', ({ release }) => {
   expect(`Up to ${release}.`).toMatch(RELEASE);

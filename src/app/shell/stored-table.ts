@@ -2,15 +2,12 @@
  * A table of records in localStorage, each under its own key `NAME/ENTRY`. Tabs see each other's writes only after a delay,
  * so a tab that rewrote the whole table could undo another's change.
  *
- * Up to version 0.9.0 the table was one value under `NAME`. That value is still read, and never changed. Nor is an entry that is
- * damaged or in a newer format: changes go to `NAME.recovered/ENTRY` instead.
+ * An entry that is damaged or in a newer format is never changed: changes go to `NAME.recovered/ENTRY` instead.
  */
+import { isTable, RECOVERED, restoreTable, type Table } from '../../stored/progress/restore-table.ts';
 import { recall, rememberAll, storedNames, storedText } from './local-storage.ts';
 
-export type Table<T> = Readonly<Record<string, T>>;
-
-export const isTable = (value: unknown): value is Table<unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
+export { isTable, type Table };
 
 export interface StoredTable<T> {
   readonly name: string;
@@ -20,19 +17,12 @@ export interface StoredTable<T> {
   readonly unread: readonly string[];
 }
 
-const RECOVERED = '.recovered';
+/** Null if the key holds something else. */
+const tableAt = (key: string): unknown =>
+  storedText(key) === undefined ? undefined : (recall(key, isTable) ?? null);
 
 export function readTable<T>(name: string, isEntry: (value: unknown) => value is T): StoredTable<T> {
-  const entries = new Map<string, T>();
-  const keys: string[] = [];
-  const unread: string[] = [];
-  for (let key = name; storedText(key) !== undefined; key += RECOVERED) {
-    const table = recall(key, isTable);
-    const valid = Object.entries(table ?? {}).filter((entry): entry is [string, T] => isEntry(entry[1]));
-    for (const entry of valid) entries.set(...entry);
-    keys.push(key);
-    if (!table || valid.length < Object.keys(table).length) unread.push(key);
-  }
+  const { entries, keys, unread } = restoreTable(name, isEntry, tableAt);
   // A recovered entry has the longer name, and so comes later.
   for (const key of storedNames(name).toSorted((a, b) => a.length - b.length)) {
     const id = /^(?:\.recovered)*\/(.*)/s.exec(key.slice(name.length))?.[1];

@@ -16,7 +16,7 @@ import { openLesson } from '../lesson-file.ts';
 import { outlineOf } from '../../stored/editions/step-outline.ts';
 import { builtInLessonIds, builtInLessons } from '../package-files.ts';
 import { type SiteAudience, emptyProject, type Project } from './project.ts';
-import { FREE_LESSON_IDS, FREE_PROTOCOL_IDS, replacementWarning } from './free-ids.ts';
+import { FREE_LESSON_IDS, FREE_PROTOCOL_IDS } from '../../stored/ids/free-ids.ts';
 import { loadProtocols } from './load-protocols.ts';
 import { filesExceptDrafts, isLessonFile, isProtocolFile } from './sources.ts';
 import { isArchiveName } from '../../course/lecture/archive.ts';
@@ -27,6 +27,9 @@ import { type LectureSource, lecturesAmong, withContentNames } from '../lecture-
 import { lectureForStudents, lessonForStudents } from './for-students.ts';
 import { SETTINGS_FILE } from '../../node/files/folders.ts';
 import { restoreLessonFile } from '../../stored/lessons/restore-lesson.ts';
+
+const replacementWarning = (file: string, id: string): string =>
+  `${file}  Parley also uses the id "${id}", so its links now lead to this file   hint: choose another id to keep both`;
 
 const Settings = v.pipe(
   v.string(),

@@ -7,7 +7,7 @@ import { declaredBy, isExerciseFile, noSuchExercise } from '../../features/build
 import type { LoadedExercise } from '../../features/build/node/load-exercise.ts';
 import { type Bundle, bundleProtocol, describeError, evaluate, locate } from './bundle.ts';
 import { diagnose, type Diagnosis } from './diagnose.ts';
-import { FREE_PROTOCOL_IDS } from './free-ids.ts';
+import { FREE_PROTOCOL_IDS } from '../../stored/ids/free-ids.ts';
 
 export interface UserProtocol extends Diagnosis {
   readonly protocol: Protocol;

@@ -3,7 +3,7 @@ import { compareReleases, CURRENT_RELEASE } from '../lesson/course/version.ts';
 import type { Report } from '../lesson/problem.ts';
 import { isFromLesson, type Lecture, type LectureItem } from './lecture.ts';
 
-/** The lowest value of `release`. */
+/** The lowest value that the format allows for `release`. A lower one is a mistake, which is reported at its line. */
 const FIRST_WITH_LECTURES = '0.8.0';
 
 /** Reads `1.2.0`, `1.2` or `v1.2.1`. Lessons keep their meaning within a minor version. */

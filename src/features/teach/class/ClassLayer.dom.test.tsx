@@ -12,6 +12,7 @@ import { type ClassScreen, EMPTY_SCREEN, type RequestOf } from './logic/messages
 import { createPresentation } from '../../../app/presentation/presentation.ts';
 import { keepSession } from '../../../app/presentation/session-id.ts';
 import { remember } from '../../../app/shell/local-storage.ts';
+import { ID_FORMAT } from '../../../stored/class/restore-room.ts';
 
 vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'] });
 const { ClassLayer } = await import('./ClassLayer.tsx');
@@ -42,7 +43,14 @@ beforeEach(() => {
     return Promise.resolve((name === 'results' ? { ok: true, polls: [] } : status) as never);
   });
   keepSession(OWN);
-  setRoom({ code: 'BCDFG', key: '0'.repeat(24), showsCode: false, namesPollsByWording: false, revealed: [] });
+  setRoom({
+    code: 'BCDFG',
+    key: '0'.repeat(24),
+    showsCode: false,
+    idFormat: ID_FORMAT,
+    opened: Date.now(),
+    revealed: [],
+  });
 });
 afterEach(async () => {
   cleanup();

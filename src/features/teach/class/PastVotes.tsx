@@ -12,12 +12,10 @@ const HEADING = 'Votes of your classes';
 
 const labelOf = ({ code, opened, title, polls }: KeptRoom): string =>
   [
-    opened > 0 && new Date(opened).toLocaleString('en', { dateStyle: 'medium', timeStyle: 'short' }),
+    new Date(opened).toLocaleString('en', { dateStyle: 'medium', timeStyle: 'short' }),
     title || `Room ${code}`,
     plural(polls.length, 'question'),
-  ]
-    .filter(Boolean)
-    .join(' · ');
+  ].join(' · ');
 
 export function PastVotes({ heading: Heading }: { readonly heading: 'h2' | 'h3' }): ReactElement | null {
   const [rooms, setRooms] = useState(keptRooms);

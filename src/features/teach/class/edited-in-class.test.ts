@@ -14,6 +14,7 @@ import { copyLecture } from '../lectures/storage/copy-lecture.ts';
 import { findLecture } from '../lectures/storage/find-lecture.ts';
 import { challengeId } from './attacks/sent-challenge.ts';
 import { currentPoll } from './screen.ts';
+import { ID_FORMAT, restoreRoom } from '../../../stored/class/restore-room.ts';
 
 vi.stubGlobal('window', { matchMedia: () => ({ matches: false }) });
 const { joinSession } = await import('../../../app/presentation/session.ts');
@@ -59,8 +60,8 @@ async function editedCopy(item: string, change = reword) {
   return key;
 }
 
-const pollIn = (player: LecturePlayer, namesPollsByWording = false) =>
-  currentPoll(player.lessonPlayer(), {}, { revealed: [], namesPollsByWording }, {})!.poll;
+const pollIn = (player: LecturePlayer, idFormat = ID_FORMAT) =>
+  currentPoll(player.lessonPlayer(), {}, { revealed: [], idFormat }, {})!.poll;
 
 it('keeps the poll of a reworded question, and starts another for other options', async () => {
   const before = pollIn(await playerAt(READY_MADE, 'split-vote', asks));
@@ -113,7 +114,8 @@ it('keeps the ids in a room that 1.3.0 opened', async () => {
     await playerAt(READY_MADE, 'split-vote', asks, lecture),
     await playerAt(READY_MADE, 'log-repair', challenges, lecture),
   ];
-  expect([pollIn(poll, true).id, challengeId(challenge.lessonPlayer(), 0, true)]).toEqual([
+  const idFormat = Number(restoreRoom({ opened: 1 }, 2).idFormat);
+  expect([pollIn(poll, idFormat).id, challengeId(challenge.lessonPlayer(), 0, idFormat)]).toEqual([
     '1fv9fg773x2',
     '8a82ro1w8d',
   ]);

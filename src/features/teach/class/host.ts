@@ -15,6 +15,7 @@ import type {
 import { newSession } from '../../../playback/player/channels.ts';
 import { keptClassPassword } from '../../../app/shell/class-password.ts';
 import { classServer, separateServer } from '../../../app/shell/class-server.ts';
+import { ID_FORMAT } from '../../../stored/class/restore-room.ts';
 import { type JoinAddress, joinAddress } from './join-address.ts';
 import { type Publication, publicationOf } from './publication.ts';
 import { roomStore, setRoom, updateRoom } from './room.ts';
@@ -78,8 +79,11 @@ function disconnect(): void {
   connection = undefined;
 }
 
-/** In ms. A room of 0.9.0 has no age. */
-const roomAge = (): number => Date.now() - (roomStore.getState().room?.opened ?? Date.now());
+/** In ms. */
+function roomAge(): number {
+  const { room } = roomStore.getState();
+  return room ? Date.now() - room.opened : 0;
+}
 
 function control(): RequestOf<'status'> | undefined {
   const { room } = roomStore.getState();
@@ -223,7 +227,7 @@ export async function openRoom(typed: string | undefined): Promise<boolean> {
       code: reply.code,
       key,
       server: separateServer(),
-      namesPollsByWording: false,
+      idFormat: ID_FORMAT,
       opened: Date.now(),
       showsCode: true,
       revealed: [],

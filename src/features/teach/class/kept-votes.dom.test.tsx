@@ -10,6 +10,7 @@ import { vote } from '../../../app/presentation/presentation-keys.ts';
 import { addVotes, createPresentation } from '../../../app/presentation/presentation.ts';
 import { keepSession } from '../../../app/presentation/session-id.ts';
 import * as download from '../../../app/shell/download.ts';
+import { ID_FORMAT } from '../../../stored/class/restore-room.ts';
 
 vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'Date'] });
 const { ClassLayer } = await import('./ClassLayer.tsx');
@@ -30,7 +31,7 @@ const openRoom = (code = 'BCDFG') =>
       key: '0'.repeat(24),
       opened: Date.now(),
       showsCode: false,
-      namesPollsByWording: false,
+      idFormat: ID_FORMAT,
       revealed: [],
     }),
   );

@@ -25,7 +25,7 @@ const askedSchema = v.object({
 });
 export type AskedPoll = v.InferOutput<typeof askedSchema>;
 
-/** The server's wording stands in for a question that was asked before 1.4.0. */
+/** The server's wording stands in for a question of which this browser has no record. */
 const tallySchema = v.object({
   id: v.string(),
   voters: numbers,
@@ -35,7 +35,7 @@ const tallySchema = v.object({
 
 export interface KeptRoom {
   readonly code: string;
-  /** In ms since 1970. A room of 0.9.0 has none. */
+  /** In ms since 1970. */
   readonly opened: number;
   readonly title: string;
   /** Those with votes, in the order of asking. */
@@ -45,7 +45,7 @@ export interface KeptRoom {
 type RoomName = Pick<HostedRoom, 'code' | 'opened'>;
 
 /** A server may use a code again. */
-const nameOf = ({ code, opened = 0 }: RoomName): string => `${code}/${opened}`;
+const nameOf = ({ code, opened }: RoomName): string => `${code}/${opened}`;
 
 const listAt = <T>(name: string, schema: v.GenericSchema<unknown, T>): readonly T[] =>
   recall(name, (value): value is T[] => v.is(v.array(schema), value)) ?? [];
@@ -83,7 +83,7 @@ export function keptRoom(room: RoomName): KeptRoom {
       hands,
     })),
   ].filter(hasVotes);
-  return { code: room.code, opened: room.opened ?? 0, title: polls.at(-1)?.title ?? '', polls };
+  return { code: room.code, opened: room.opened, title: polls.at(-1)?.title ?? '', polls };
 }
 
 /** Those with votes, newest first. */

@@ -18,6 +18,6 @@ export const keepRoomPlace = (place: RoomPlace): void => remember(NAME, place);
 export function placeOfOpenRoom(): RoomPlace | undefined {
   const { room } = roomStore.getState();
   const place = recall(NAME, (value) => v.is(schema, value));
-  const isOpen = room && Date.now() - (room.opened ?? 0) < CLASS_LIMITS.roomHours * 3_600_000;
+  const isOpen = room && Date.now() - room.opened < CLASS_LIMITS.roomHours * 3_600_000;
   return isOpen && place?.code === room.code ? place : undefined;
 }

@@ -6,8 +6,12 @@ import { stubLocalStorage } from '../../../../tools/testing/local-storage.ts';
 import { samplePlayer, STOPS } from '../../../../tools/testing/sample-lesson.ts';
 import { isCut } from '../../../engine/world.ts';
 import { currentPoll } from './screen.ts';
+import { ID_FORMAT } from '../../../stored/class/restore-room.ts';
 
-vi.stubGlobal('addEventListener', () => undefined);
+let onStorage: (event: { key: string }) => void;
+vi.stubGlobal('addEventListener', (type: string, listener: typeof onStorage) => {
+  if (type === 'storage') onStorage = listener;
+});
 const { roomStore, setRevealed, setRoom, updateRoom } = await import('./room.ts');
 const { applyFault, startFaultVote, winnersOf } = await import('./faults.ts');
 
@@ -17,7 +21,14 @@ beforeEach(() => {
   fakeTime();
   stubClassPage();
   stubLocalStorage();
-  setRoom({ code: 'BCDFG', key: '0'.repeat(24), showsCode: true, namesPollsByWording: false, revealed: [] });
+  setRoom({
+    code: 'BCDFG',
+    key: '0'.repeat(24),
+    showsCode: true,
+    idFormat: ID_FORMAT,
+    opened: Date.now(),
+    revealed: [],
+  });
 });
 afterEach(() => setRoom(undefined));
 
@@ -31,6 +42,17 @@ it('does not bring back a room that another window has closed', () => {
   const items = stubLocalStorage();
   updateRoom({ showsCode: false });
   expect(Object.keys(items)).toEqual([]);
+});
+
+it('gives a room of 0.9.0 one time of opening, so that its totals stay together', () => {
+  const saved = { code: 'BCDFG', key: '0'.repeat(24), showsCode: true, revealed: [] };
+  const items = stubLocalStorage({ 'parley.class': JSON.stringify(saved) });
+  const opened = Date.now();
+  onStorage({ key: 'parley.class' });
+  vi.setSystemTime(opened + 60_000);
+  onStorage({ key: 'parley.class' });
+  expect(room()).toMatchObject({ ...saved, opened });
+  expect(JSON.parse(items['parley.class']!)).toEqual(room());
 });
 
 it('ignores the room of a site that shares the storage but has another server', () => {

@@ -7,6 +7,7 @@ import { separateServer } from '../../../app/shell/class-server.ts';
 import { recall, remember } from '../../../app/shell/local-storage.ts';
 import { isTable } from '../../../app/shell/stored-table.ts';
 import { currentSession } from '../../../app/presentation/session-id.ts';
+import { restoreRoom } from '../../../stored/class/restore-room.ts';
 
 const roomSchema = v.object({
   code: roomCode,
@@ -14,9 +15,9 @@ const roomSchema = v.object({
   /** Sites of one origin share their storage, and a key must not reach another site's server. */
   server: v.optional(v.string()),
   /** In ms since 1970. */
-  opened: v.optional(v.number()),
-  /** False in every room since 1.4.0. One that was open before keeps the ids of its polls and challenges. */
-  namesPollsByWording: v.optional(v.boolean(), true),
+  opened: v.number(),
+  /** The `ID_FORMAT` with which it was opened. */
+  idFormat: v.number(),
   showsCode: v.boolean(),
   /** What the server last reported. It is kept, so that a reload does not interrupt the phones' challenge. */
   takesAttacks: v.optional(v.boolean()),
@@ -40,8 +41,12 @@ export type HostedRoom = v.InferOutput<typeof roomSchema>;
 export type FaultVote = NonNullable<HostedRoom['fault']>;
 
 function stored(): HostedRoom | undefined {
-  const room = readAs(roomSchema, recall('class', isTable));
-  return room && room.server === separateServer() ? room : undefined;
+  const saved = recall('class', isTable);
+  const restored = saved && restoreRoom(saved, Date.now());
+  const room = readAs(roomSchema, restored);
+  if (!room || room.server !== separateServer()) return undefined;
+  if (restored !== saved) remember('class', restored);
+  return room;
 }
 
 export const roomStore = createStore(() => ({ room: stored() }));

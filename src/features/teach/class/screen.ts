@@ -9,7 +9,7 @@ import {
 import { voteKey } from './logic/phone.ts';
 import { contentHash } from '../../../engine/fingerprint.ts';
 import { readTable } from '../../../course/lesson/figure/table.ts';
-import { type Inline, plain, type Prose, takesMany } from '../../../course/lesson/lesson.ts';
+import { type Inline, type Prose, takesMany } from '../../../course/lesson/lesson.ts';
 import { type LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import type { PresentationState } from '../../../app/presentation/presentation.ts';
 import type { FaultVote, HostedRoom } from './room.ts';
@@ -24,6 +24,7 @@ import { sentChallenge } from './attacks/sent-challenge.ts';
 import { sentFigures } from './sent-figure.ts';
 import { projectedExplanation } from '../../../app/workbench/shown-explanation.ts';
 import { plainSentences } from '../../../app/stop/task/task-words.ts';
+import { earlierPollName, ID_FORMAT } from '../../../stored/class/restore-room.ts';
 import { ballotsOf } from '../../../stored/progress/restore-presentation.ts';
 
 export const stopName = (lessonPlayer: LessonPlayer): string =>
@@ -46,7 +47,7 @@ export interface CurrentPoll {
 export function currentPoll(
   lessonPlayer: LessonPlayer,
   hands: PresentationState['votes'],
-  { fault, revealed, restarts, namesPollsByWording }: Partial<HostedRoom> & Pick<HostedRoom, 'revealed'>,
+  { fault, revealed, restarts, idFormat = ID_FORMAT }: Partial<HostedRoom> & Pick<HostedRoom, 'revealed'>,
   tallies: Readonly<Record<string, PollTally>>,
 ): CurrentPoll | undefined {
   if (fault?.at === stopName(lessonPlayer) && !lessonPlayer.player.task()) {
@@ -69,9 +70,10 @@ export function currentPoll(
   const isAnswered = state === 'answered';
   const options = prediction.options.map(({ text }) => screenText(text));
   // The server counts by position, so other options make another poll.
-  const name = namesPollsByWording
-    ? [lessonPlayer.lesson.id, prediction.id ?? '', plain(prediction.question), options]
-    : [presentedId(lessonPlayer), ballotsOf(lessonPlayer.lesson)[key]!];
+  const name = earlierPollName(idFormat, lessonPlayer.lesson, prediction, options) ?? [
+    presentedId(lessonPlayer),
+    ballotsOf(lessonPlayer.lesson)[key]!,
+  ];
   const poll: Poll = {
     id: Math.abs(contentHash([...name, ...(restarts ? [restarts] : [])])).toString(36),
     round: hands[key]?.round ?? 0,

@@ -15,6 +15,7 @@ import type { ClassScreen } from '../logic/messages.ts';
 import { writeTrace } from '../logic/trace.ts';
 import { latest } from '../../../../simulator/drivers/run.ts';
 import { presentedId } from '../../../../app/presentation/sequence.ts';
+import { earlierChallengeName, ID_FORMAT } from '../../../../stored/class/restore-room.ts';
 import { screenProse } from '../screen-text.ts';
 import { readSentChallenge, stepSchema } from './received-challenge.ts';
 
@@ -24,15 +25,16 @@ export type SentChallenge = NonNullable<ClassScreen['challenge']>;
 export function challengeId(
   lessonPlayer: LessonPlayer,
   restarts = 0,
-  isByWording = false,
+  idFormat = ID_FORMAT,
 ): string | undefined {
   const { lesson, player } = lessonPlayer;
   const [weak, stop] = [player.task()?.challenge.weak, lessonPlayer.currentStop()];
   const challenge = challengeAt(lesson.steps[stop.step]!, stop);
   if (!weak || !challenge) return undefined;
-  const name = isByWording
-    ? [lesson.id, weak.task]
-    : [presentedId(lessonPlayer), JSON.stringify([challengeScript(challenge), challenge.moves])];
+  const name = earlierChallengeName(idFormat, lesson, weak.task) ?? [
+    presentedId(lessonPlayer),
+    JSON.stringify([challengeScript(challenge), challenge.moves]),
+  ];
   return Math.abs(contentHash([...name, fingerprint(latest(weak.run).world), restarts])).toString(36);
 }
 

@@ -28,13 +28,11 @@ function tallyOf(key: string, lessonPlayer: LessonPlayer): AttackTally | undefin
 export function useClassAttacks(lessonPlayer: LessonPlayer): ClassAttacks | undefined {
   const { room } = useStore(roomStore);
   const open = useStore(lessonPlayer.player.store, () => lessonPlayer.player.task()?.challenge.weak);
-  const [code, restarts, isByWording] = room?.takesAttacks
-    ? [room.code, ownRestarts(room), room.namesPollsByWording]
-    : [];
+  const [code, restarts, idFormat] = room?.takesAttacks ? [room.code, ownRestarts(room), room.idFormat] : [];
   const current = useMemo(() => {
-    const id = open && code && challengeId(lessonPlayer, restarts, isByWording);
+    const id = open && code && challengeId(lessonPlayer, restarts, idFormat);
     return id ? { id, tally: tallyOf(`${code} ${id}`, lessonPlayer) } : undefined;
-  }, [lessonPlayer, open, code, restarts, isByWording]);
+  }, [lessonPlayer, open, code, restarts, idFormat]);
   const sent = useStore(sentAttacks, (all) => current && all[current.id]?.attacks);
   // The worker loads before the first attack arrives.
   useEffect(() => current?.tally?.update(sent ?? []), [current, sent]);

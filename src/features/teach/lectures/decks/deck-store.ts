@@ -1,40 +1,27 @@
 /** Stores decks in IndexedDB, apart from the lectures that name them. One that the browser refuses stays in memory until the page closes. */
 import { delMany, get, keys, set, setMany, update } from 'idb-keyval';
-import * as v from 'valibot';
-import { deckLabel, pageSchema } from '../../../../course/lecture/pages.ts';
+import { deckLabel } from '../../../../course/lecture/pages.ts';
 import { loadProject } from '../../../../app/project/project.ts';
 import { openDatabase } from '../../../../app/shell/database.ts';
 import { requestPersistence } from '../../../../app/shell/persistence.ts';
+import { isDeckRecord, restoreDeck } from '../../../../stored/lectures/restore-deck.ts';
 import { storedLecturesText } from '../storage/saved-lectures.ts';
-import type { Deck, DeckData } from './deck.ts';
+import type { Deck } from './deck.ts';
+
+const database = openDatabase('parley-decks', 'decks');
 
 /**
  * WebKit refuses to store a Blob in a private window, so the file's bytes are stored instead. They have a record of their own,
  * because reading a record copies all of it.
  */
-const schema = v.object({
-  name: v.string(),
-  /** Version 0.9.0 stored a Blob. */
-  file: v.union([v.instance(Blob), v.object({ size: v.number(), type: v.string() })]),
-  pages: v.array(pageSchema),
-  readBy: v.optional(v.number()),
-  /** Since when no lecture has used it, in ms since 1970. */
-  unusedSince: v.optional(v.number()),
-});
-
-const database = openDatabase('parley-decks', 'decks');
-
 const BYTES = 'bytes/';
 
 const remove = (name: string): Promise<void> => delMany([name, BYTES + name], database);
 
-function storedFile(name: string, { size, type }: Pick<DeckData, 'size' | 'type'>): DeckData {
-  async function arrayBuffer(): Promise<ArrayBuffer> {
-    const bytes = await get<Uint8Array<ArrayBuffer>>(BYTES + name, database);
-    if (!bytes) throw new Error(`${deckLabel(name)} is no longer in this browser. Import it again.`);
-    return bytes.buffer;
-  }
-  return { size, type, arrayBuffer };
+async function storedBytes(name: string): Promise<ArrayBuffer> {
+  const bytes = await get<Uint8Array<ArrayBuffer>>(BYTES + name, database);
+  if (!bytes) throw new Error(`${deckLabel(name)} is no longer in this browser. Import it again.`);
+  return bytes.buffer;
 }
 
 const unsaved = new Map<string, Deck>();
@@ -44,8 +31,7 @@ export const isUnsavedDeck = (name: string): boolean => unsaved.has(name);
 export async function savedDeck(name: string): Promise<Deck | undefined> {
   if (unsaved.has(name)) return unsaved.get(name);
   const found = await get<unknown>(name, database).catch(() => undefined);
-  if (!v.is(schema, found)) return undefined;
-  return { ...found, file: found.file instanceof Blob ? found.file : storedFile(name, found.file) };
+  return isDeckRecord(found) ? restoreDeck(found, () => storedBytes(name)) : undefined;
 }
 
 /** The text in which the name of every deck that is in use occurs. */
@@ -64,7 +50,7 @@ export async function sweepDecks(graceMs = GRACE_MS): Promise<void> {
     const lectures = await usesOfDecks();
     for (const key of await keys<string>(database)) {
       const found = key.startsWith(BYTES) ? undefined : await get<unknown>(key, database);
-      if (!v.is(schema, found) || savedByThisPage.has(found.name)) continue;
+      if (!isDeckRecord(found) || savedByThisPage.has(found.name)) continue;
       const { unusedSince, ...deck } = found;
       if (lectures.includes(deck.name)) {
         if (unusedSince !== undefined) await set(deck.name, deck, database);
@@ -125,7 +111,7 @@ export async function updatePages(deck: Deck): Promise<void> {
   else
     await update<unknown>(
       name,
-      (old) => (v.is(schema, old) ? { ...old, pages, readBy } : old),
+      (old) => (isDeckRecord(old) ? { ...old, pages, readBy } : old),
       database,
     ).catch(() => undefined);
 }

@@ -9,11 +9,11 @@ export interface Deck {
   readonly name: string;
   readonly file: DeckData;
   readonly pages: readonly DeckPage[];
-  /** The `READER_VERSION` that read the pages. A PDF that an earlier one read is read again. */
+  /** The `READER_VERSION` that read the pages. A PDF with a lower one, or with none, is read again. */
   readonly readBy?: number | undefined;
 }
 
-/** Version 1, in 0.9.0, had no character maps, and took speaker notes for a part of the slide. */
+/** Raise it when the reader gets more out of a PDF. */
 export const READER_VERSION = 2;
 
 /** A copy in memory, which outlasts the stored file. */

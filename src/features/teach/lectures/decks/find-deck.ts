@@ -53,7 +53,7 @@ async function readAgain(deck: Deck): Promise<Deck> {
 /** A saved deck, with its pages as this version reads them if that is possible. */
 async function currentDeck(name: string): Promise<Deck | undefined> {
   const deck = await savedDeck(name);
-  if (!deck || !isPdfName(name) || (deck.readBy ?? 1) >= READER_VERSION) return deck;
+  if (!deck || !isPdfName(name) || (deck.readBy ?? 0) >= READER_VERSION) return deck;
   return (rereading = rereading.then(() => readAgain(deck)).catch(() => deck));
 }
 

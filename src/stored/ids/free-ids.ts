@@ -13,6 +13,3 @@ export const FREE_LESSON_IDS: readonly string[] = [
   'pbft-two-faces',
   'raft-what-breaks',
 ];
-
-export const replacementWarning = (file: string, id: string): string =>
-  `${file}  Parley also uses the id "${id}", so its links now lead to this file   hint: choose another id to keep both`;
