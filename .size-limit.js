@@ -3,7 +3,7 @@ import { dirname } from 'node:path';
 
 /**
  * The scripts needed to open a lesson, according to Vite's manifest: the entry, which has the lesson page,
- * the protocol, its figure, and their static imports.
+ * the protocol, its figure, their static imports, and the script that preloads them.
  */
 // A protocol's teaching loads after the lesson has started.
 const protocol = /^src\/protocols\/([^/]+)\/(?!teaching\.ts)[^/]+\.ts$/;
@@ -18,6 +18,7 @@ function readManifest() {
 }
 
 const manifest = readManifest();
+const preloading = readdirSync('dist/assets').filter((file) => file.startsWith('preload-'));
 
 /** The figures with which a lesson may begin: the scenery that a protocol or its folder declares, or else the ring or the logs. @param {string} played its manifest key */
 function figuresOf(played) {
@@ -32,7 +33,7 @@ function figuresOf(played) {
 /** @param {string} played the protocol's manifest key @param {string} figure a scenery, or the name of a chunk */
 function initialScripts(played, figure) {
   /** @type {Set<string>} */
-  const files = new Set();
+  const files = new Set(preloading.map((file) => `dist/assets/${file}`));
   /** @param {string} name */
   const add = (name) => {
     const chunk = manifest[name];

@@ -16,6 +16,7 @@ import { notices } from './tools/vite/notices.ts';
 import { offline } from './tools/vite/offline.ts';
 import { jpeg2000Decoder, usedPartsOfPdfLib } from './tools/vite/pdf-js.ts';
 import { prebundled } from './tools/vite/prebundled.ts';
+import { preloadLessons } from './tools/vite/preload.ts';
 import { quickJsForBrowsers } from './tools/vite/quickjs.ts';
 import { reactWrites } from './tools/vite/react-writes.ts';
 import { sharedWorkers } from './tools/vite/shared-workers.ts';
@@ -30,7 +31,9 @@ export default defineConfig(({ mode }) => ({
   plugins: [
     react(),
     reactWrites(),
-    mode === 'single' ? [...singleFile()] : [contentSecurityPolicy(), sharedWorkers(), chunks(), offline()],
+    mode === 'single'
+      ? [...singleFile()]
+      : [contentSecurityPolicy(), sharedWorkers(), chunks(), preloadLessons(), offline()],
     lessons(),
     editions(),
     notices(),
