@@ -137,10 +137,10 @@ test.describe('on a phone', () => {
   });
 
   test('the tap that makes an invited move offers no links', async ({ page }) => {
-    await openLesson(page, 'five-servers');
+    await openLesson(page, 'raft-best-leader/empty?stop=crash-s3');
     await expect(page.locator('.your-move')).toBeVisible();
-    await node(page, 'S4').tap();
-    await expect(node(page, 'S4')).toHaveAccessibleName(/crashed/);
+    await node(page, 'S3').tap();
+    await expect(node(page, 'S3')).toHaveAccessibleName(/crashed/);
     await settled(page);
     await expect(page.locator('.network-logs [data-link]')).toHaveCount(0);
   });

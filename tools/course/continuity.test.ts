@@ -34,7 +34,7 @@ it('changes the kind of picture at few presses of the main path, which does not 
   const kinds = core.map(kindsOf);
   const presses = kinds.flatMap((own) => own.slice(1).map((kind, i) => kind !== own[i]));
   expect(presses.length).toBeLessThanOrEqual(416);
-  expect(presses.filter(Boolean).length).toBeLessThanOrEqual(54);
+  expect(presses.filter(Boolean).length).toBeLessThanOrEqual(55);
 });
 
 describe.each([...course.values()])('$id', (lesson) => {
@@ -121,6 +121,11 @@ describe.each([...course.values()])('$id', (lesson) => {
       asking.filter((index) => committed(index - 1).some((at) => !committed(index).includes(at))),
     ).toEqual([]);
   });
+});
+
+it('opens the first lesson on the ring, and changes to the logs once, for its first command', () => {
+  const kinds = kindsOf(course.get('five-servers')!);
+  expect(kinds.filter((kind, i) => kind !== kinds[i - 1])).toEqual(['network ×1', 'logs ×1']);
 });
 
 it('leaves the heartbeats of the crashed leader out of the first lesson, and keeps the commit during the next question', () => {

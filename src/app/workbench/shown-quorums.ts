@@ -9,11 +9,12 @@ const NONE: readonly Quorum[] = [];
 export function shownQuorums(marks: Marks, index: number, formed: readonly Quorum[]): readonly Quorum[] {
   const { subject } = marks;
   return subject?.at === index && (subject.quorums.length > 0 || isReticent(marks) || marks.hidesQuorums)
-    ? subject.quorums.map(({ members, label = 'quorum', isPartial }) => ({
+    ? subject.quorums.map(({ members, label = 'quorum', isPartial, isCommitted }, i) => ({
         members,
         says: label,
         decides: !isPartial,
-        tone: 'accent',
+        // A second quorum is there to be told apart from the first.
+        ...(!(isCommitted && i === 0 && !marks.hidesHints) && { tone: 'accent' }),
       }))
     : marks.invited
       ? NONE

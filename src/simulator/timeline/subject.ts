@@ -11,6 +11,8 @@ export type NamedQuorum = Labeled<{
   readonly members: readonly NodeId[];
   /** It is a counted set, which need not make a quorum even if all its members have done what is counted. */
   readonly isPartial?: boolean;
+  /** Its members store an entry that is committed. */
+  readonly isCommitted?: boolean;
 }>;
 
 export interface Subject {

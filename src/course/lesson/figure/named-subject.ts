@@ -92,13 +92,19 @@ function namedSet(
   const isSent = 'word' in args;
   const records = isSent ? recordsOfType(line, source) : [];
   if (!records) return undefined;
-  const stores = (id: NodeId): boolean => {
+  const indexAt = (id: NodeId): number | undefined => {
     const log = source.protocol.facts.log(nodeOf(source.world, id));
     for (let index = log?.first ?? 0; log && index <= log.last; index++) {
       const value = log.entry(index)?.value;
-      if ((typeof value === 'string' ? value : JSON.stringify(value)) === args.text) return true;
+      if ((typeof value === 'string' ? value : JSON.stringify(value)) === args.text) return index;
     }
-    return false;
+    return undefined;
+  };
+  const stores = (id: NodeId): boolean => indexAt(id) !== undefined;
+  const isCommitted = (id: NodeId): boolean => {
+    const { history } = source.branch.moments[source.to]!;
+    const entry = source.protocol.commitment?.log(source.world, history).at(indexAt(id)!);
+    return entry !== undefined && entry.value === args.text && !entry.lost;
   };
   const hasSent = (id: NodeId): boolean =>
     id === args.node || records.some(({ message }) => message.from === id && message.to === args.node);
@@ -111,7 +117,9 @@ function namedSet(
     return {
       members,
       label: words.replace('{}', `${done.length} of ${all.length}`),
-      ...(kind === 'count' && { isPartial: true }),
+      ...(kind === 'count'
+        ? { isPartial: true }
+        : !isSent && members.every(isCommitted) && { isCommitted: true }),
     };
   }
   const lack = isSent

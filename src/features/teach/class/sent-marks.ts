@@ -11,7 +11,7 @@ const list = <T extends v.GenericSchema>(item: T) => v.pipe(v.array(item), v.max
 const [node, count, label] = [short(40), upTo(1e9), v.optional(short(200))];
 const nodes = list(node);
 const flag = v.optional(v.boolean());
-const quorums = list(v.object({ members: nodes, label, isPartial: flag }));
+const quorums = list(v.object({ members: nodes, label, isPartial: flag, isCommitted: flag }));
 const cell = v.object({
   text: short(400),
   epoch: v.optional(count),

@@ -1,8 +1,9 @@
-/** What surrounds the logs: their indexes above, the committed region behind, and a key below. Lengths are in px. */
-import type { ReactElement } from 'react';
+/** What surrounds the logs: their indexes above, the committed region behind, and counts and a key below. Lengths are in px. */
+import { Fragment, type ReactElement } from 'react';
 import { memoByShape } from '../drawing/memo.ts';
 import type { EntryMark } from '../value/entries.ts';
 import type { LogColumn } from './columns.ts';
+import type { ColumnCount } from './copies.ts';
 import type { LogStrip } from './frame.ts';
 import type { RegionPiece } from './rows.ts';
 
@@ -52,6 +53,31 @@ const RegionView = ({ pieces }: { readonly pieces: readonly RegionPiece[] }): Re
 );
 
 export const Region = memoByShape(RegionView, 'pieces');
+
+interface CountsProps {
+  readonly counts: readonly ColumnCount[];
+  readonly top: number;
+}
+
+/** A screen reader gets the copies from the rows. */
+const CountsView = ({ counts, top }: CountsProps): ReactElement => (
+  <div translate="no" aria-hidden="true">
+    {counts.map(({ index, left, width, entries, servers }) => (
+      <span key={index} className="log-count" style={{ left, top, width }}>
+        {entries.map(({ count, hue, isCommitted }, i) => (
+          <Fragment key={i}>
+            {i > 0 && (entries.length > 2 ? ':' : ' vs ')}
+            <b style={{ color: isCommitted ? 'var(--ok)' : hue.ink }}>
+              {entries.length > 1 ? count : `${count} of ${servers}`}
+            </b>
+          </Fragment>
+        ))}
+      </span>
+    ))}
+  </div>
+);
+
+export const Counts = memoByShape(CountsView, 'counts');
 
 export interface KeyItem {
   readonly mark: EntryMark | 'next' | 'match';

@@ -24,19 +24,24 @@ export interface ColumnRequest {
   /** The reader has unfolded the log from here. */
   readonly from?: number | undefined;
   readonly room: readonly [left: number, right: number];
-  /** The rows are so low that an epoch stands beside its text. */
-  readonly isLow?: boolean;
+  /** The height of a row, roughly. */
+  readonly rowHeight: number;
 }
 
-/** The width of a column: with only its term, at least, as usual on a phone and elsewhere, at most, and for a long text. */
-const PITCH = { term: 20, least: 30, narrow: 44, usual: 52, most: 84, longest: 130 };
+/** In a lower row, an entry's epoch stands beside its text. */
+export const TALL_ROW = 35;
+/** From this height, a row has room for the largest cells. */
+const LARGE_ROW = 64;
+
+/** The width of a column: with only its term, at least, as usual on a phone and elsewhere, at most, in a large row, and for a long text. */
+const PITCH = { term: 20, least: 30, narrow: 44, usual: 58, most: 84, large: 104, longest: 130 };
 /** The widths to which the columns narrow in free play. */
-const NARROWER = [36, PITCH.least, PITCH.term];
+const NARROWER = [PITCH.narrow, 36, PITCH.least, PITCH.term];
+/** The share of the usual number of columns that fills the room while the logs are short. */
+const FEW = 0.62;
 /** The width of a fold, in tall rows and in low ones. */
 const FOLD = { tall: 34, low: 24 };
 const SNAPSHOT = 52;
-/** Empty logs show this many empty slots. */
-const FEWEST = 3;
 /** No picture has room for more columns, and no search looks further back. */
 const MOST = 48;
 
@@ -61,7 +66,7 @@ const floorOf = (logs: readonly LogDisplay[]): number => Math.min(...logs.map(({
 /** The least width that shows these logs in full. */
 export function needOf(logs: readonly LogDisplay[], reach: number): number {
   const floor = Math.max(floorOf(logs), reach - MOST);
-  return (floor > 1 ? SNAPSHOT : 0) + sum(range(floor, reach || FEWEST).map((i) => needAt(logs, i)));
+  return (floor > 1 ? SNAPSHOT : 0) + sum(range(floor, reach || 1).map((i) => needAt(logs, i)));
 }
 
 /** The first index at which two logs hold different entries. A search starts where they are known to agree. */
@@ -112,9 +117,11 @@ export function columnsOf({
   kept,
   from,
   room: [left, right],
-  isLow,
+  rowHeight,
 }: ColumnRequest): readonly LogColumn[] {
   const room = right - left;
+  const isLow = rowHeight < TALL_ROW;
+  const most = rowHeight >= LARGE_ROW ? PITCH.large : PITCH.most;
   const fold = isLow ? FOLD.low : FOLD.tall;
   // A small table cuts a long text short, so that it can still compare two indexes.
   const widest = isLow ? Math.floor((room - fold) / 2) - 4 : room - fold;
@@ -144,13 +151,13 @@ export function columnsOf({
   const fits = (spans: readonly Span[]): boolean => sum(spans.map(({ width }) => width)) <= room;
 
   // A step shows all of its entries if they fit at all. Where terms differ, they alone can tell entries apart.
-  const end = Math.max(Math.max(last, reach ?? 0) || FEWEST, floor);
+  const end = Math.max(1, last, reach ?? 0, floor);
   const all = end - floor < MOST ? range(floor, end) : undefined;
   const hasTerms = (): boolean =>
     !logs.some(({ bySlot }) => bySlot) &&
     new Set(logs.flatMap((log) => all!.flatMap((i) => cellAt(log, i)?.epoch ?? []))).size > 2;
   if (reach !== undefined && all)
-    for (const pitch of range(hasTerms() ? PITCH.term : PITCH.least, PITCH.most).toReversed())
+    for (const pitch of range(hasTerms() ? PITCH.term : PITCH.least, most).toReversed())
       if (fits(spansOf(all, pitch))) return placed(spansOf(all, pitch), left);
 
   const usual =
@@ -160,11 +167,18 @@ export function columnsOf({
         ? PITCH.narrow
         : PITCH.least + (isLow ? 0 : 6);
   // The last entry shares the room with at least what stands for the earlier ones.
-  const wide = Math.floor(room / Math.max(last > 1 ? 2 : 1, Math.floor(room / usual)));
-  // In free play the columns narrow in a few steps before any is folded. Only a conflict is worth hiding the commands.
+  const count = Math.max(last > 1 ? 2 : 1, Math.floor(room / usual));
+  const wide = Math.floor(room / count);
+  const large = Math.min(most, Math.floor(room / Math.round(FEW * count)));
+  // In free play, short logs have large cells. Long ones are folded, but narrow first if their past has something to show.
   const fitting = (): number | undefined => {
-    if (reach !== undefined || !all || last < FEWEST || fits(spansOf(all, wide))) return undefined;
-    const least = firstDisagreement(logs, last, true) !== undefined && hasTerms() ? PITCH.term : PITCH.least;
+    if (reach !== undefined || !all) return undefined;
+    if (!isLow && floor === 1 && large > wide && fits(spansOf([...all, last + 1], large))) return large;
+    if (last < 3 || fits(spansOf(all, wide))) return undefined;
+    const disagree = firstDisagreement(logs, last, true) !== undefined;
+    if (!disagree && !hasTerms()) return undefined;
+    // Only a conflict is worth hiding the commands.
+    const least = disagree && hasTerms() ? PITCH.term : PITCH.least;
     return NARROWER.find((one) => one >= least && fits(spansOf(all, one)));
   };
   const pitch = fitting() ?? wide;
@@ -184,7 +198,8 @@ export function columnsOf({
     if (reach !== undefined || !starts.some((start) => add(range(start, last))))
       addEach(range(Math.max(floor, last - MOST), last).toReversed());
   }
-  addEach(range(last + 1, last + MOST));
+  // Empty columns stand for what the step will append, or else for the next entry.
+  addEach(range(last + 1, Math.min(last + MOST, reach ?? last + 1)));
   return placed(spansOf(shown, pitch), left);
 }
 

@@ -4,7 +4,7 @@ import { useStableCallback } from '../../../shared/drawing/memo.ts';
 import { type NetworkProps, useNetworkInput } from '../../../shared/input/network-input.ts';
 import { type LogColumn, unfoldedFrom } from '../../../shared/logs/columns.ts';
 import { keyOf } from '../../../shared/logs/key.ts';
-import { Indexes, Key, Region } from '../../../shared/logs/Margins.tsx';
+import { Counts, Indexes, Key, Region } from '../../../shared/logs/Margins.tsx';
 import { NoteColumn } from '../../../shared/logs/NoteColumn.tsx';
 import { LogRow } from '../../../shared/logs/Row.tsx';
 import { useMarks } from '../../../shared/subject/marks.ts';
@@ -108,6 +108,7 @@ export function Picture(props: PictureProps): ReactElement {
         left={display.right}
         fontSize={display.fontSize}
       />
+      {display.counts.length > 0 && <Counts counts={display.counts} top={display.countsTop} />}
       {Number.isFinite(display.keyTop) && <Key items={key} left={left} top={display.keyTop} />}
     </>
   );

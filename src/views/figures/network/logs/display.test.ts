@@ -6,6 +6,7 @@ import { setupOf } from '../../../../simulator/drivers/setup.ts';
 import { emptySubject } from '../../../../simulator/timeline/subject.ts';
 import { annotationsOf } from '../../../shared/arrows/annotations.ts';
 import { overlaps } from '../../../shared/arrows/placement.ts';
+import { COUNT_LINE } from '../../../shared/logs/copies.ts';
 import { NO_MARKS } from '../../../shared/subject/marks.ts';
 import { flightsOf } from '../flights.ts';
 import { arcFigure } from './arcs.ts';
@@ -77,6 +78,14 @@ describe.each([LAPTOP, PHONE])('$width px wide', (size) => {
     expect(green).toEqual([[1, 2], [1, 2], [1], [1, 2], [1, 2]]);
   });
 
+  it('draws one empty column after the longest log, and larger cells while the logs are short', () => {
+    const [empty, short, long] = [0, 2, 30].map((count) => after(writes(1, count)).show(size));
+    expect([empty!, short!].map(unfolded)).toEqual([[1], [1, 2, 3]]);
+    expect(long!.columns.at(-1)!.last).toBeLessThanOrEqual(31);
+    expect(short!.columns[0]!.width).toBe(empty!.columns[0]!.width);
+    expect(short!.columns[0]!.width).toBeGreaterThan(1.3 * long!.columns.at(-1)!.width);
+  });
+
   it.each([3, 5, 9])('queues the waiting messages of %i servers in the rows of their receivers', (count) => {
     const run = after(['write X=1 to S1', 'timeout S2', 'timeout S3'], count);
     const { layout } = run.show(size, { hasQueues: true });
@@ -96,6 +105,35 @@ describe.each([LAPTOP, PHONE])('$width px wide', (size) => {
       const others = [...nodes, ...tokens.slice(i + 1).map((other) => ({ ...other.at, ...other.face }))];
       expect(others.filter((other) => overlaps(other, { ...at, ...face }))).toEqual([]);
     }
+  });
+});
+
+describe('the count of copies', () => {
+  const split = ['partition S1 S2 C1 | S3 S4 S5 C2', 'write Y=1 to S1', 'settle'];
+  const countsIn = ({ counts }: LogsDisplay) =>
+    counts.map(({ index, entries }) => [
+      index,
+      ...entries.map(({ count, isCommitted }) => `${count}${isCommitted ? ' committed' : ''}`),
+    ]);
+
+  it('stands below the newest entry, and below those that some server lacks', () => {
+    const display = after([...writes(1, 2), 'crash S3', ...writes(3, 3), 'write X=4 to S1']).show();
+    expect(countsIn(display)).toEqual([
+      [3, '4 committed'],
+      [4, '1'],
+    ]);
+    expect(display.counts[0]!.left).toBe(display.columns[2]!.left);
+    expect(display.countsTop + COUNT_LINE).toBeLessThanOrEqual(display.keyTop);
+    expect(countsIn(after(writes(1, 2)).show())).toEqual([[2, '5 committed']]);
+  });
+
+  it('counts each of two entries at one index', () => {
+    const display = after([...split, 'elect S3', ...writes(1, 1, 'S3')]).show();
+    expect(countsIn(display)).toEqual([[1, '2', '3 committed']]);
+  });
+
+  it('is left out while a question is open', () => {
+    expect(after(split).show(LAPTOP, { marks: { ...NO_MARKS, hidesHints: true } }).counts).toEqual([]);
   });
 });
 

@@ -10,7 +10,8 @@ import type { Marks } from '../../../shared/subject/marks.ts';
 import { fullestMoments } from '../../../shared/subject/step-moments.ts';
 import { type LogReading, logsIn, type LogSource, readLogs } from '../../../shared/value/entries.ts';
 import type { NodeShape } from '../node-shape.ts';
-import { type LogColumn, columnsOf, keptIndexes, needOf } from '../../../shared/logs/columns.ts';
+import { type LogColumn, columnsOf, keptIndexes, needOf, TALL_ROW } from '../../../shared/logs/columns.ts';
+import { type ColumnCount, COUNT_LINE, countsOf } from '../../../shared/logs/copies.ts';
 import type { LogExchange } from './exchange.ts';
 import { type LogsLayout, logsLayout, sidesOf } from './layout.ts';
 import {
@@ -26,7 +27,7 @@ import {
   railsOf,
   rowNotes,
 } from '../../../shared/logs/notes.ts';
-import { regionOf, type RegionPiece, type RowShape, rowsOf, TALL_ROW } from '../../../shared/logs/rows.ts';
+import { regionOf, type RegionPiece, type RowShape, rowsOf } from '../../../shared/logs/rows.ts';
 import { nodesOf, statusesOf } from './servers.ts';
 import { NARROW, widthsOf } from './widths.ts';
 
@@ -58,6 +59,9 @@ export interface LogsDisplay extends Notes {
   readonly nodes: readonly NodeShape[];
   readonly rows: readonly RowShape[];
   readonly region: readonly RegionPiece[];
+  /** The copies of each entry. A lesson has none, because its labels count what it is about. */
+  readonly counts: readonly ColumnCount[];
+  readonly countsTop: number;
   /** The notes that have no room beside their rows, and those of the clients. */
   readonly below: readonly RowNote[];
   /** What stands below each client. */
@@ -112,6 +116,7 @@ export function logsDisplay(request: LogsRequest): LogsDisplay {
   ].filter(() => !isPlain);
   const rails = railsOf(request.membership);
   const lines = linesWidth({ rails, notes: all });
+  const rowHeight = (size.height - 2 * KEY_LINE) / servers.length;
   const columns = columnsOf({
     logs: [...reading.logs.values(), ...planned, ...otherLogs],
     last: reading.last,
@@ -119,7 +124,7 @@ export function logsDisplay(request: LogsRequest): LogsDisplay {
     kept: keptIndexes(request, reading, [exchange?.request.index, exchange?.request.against]),
     from: request.from,
     room: [widths.logs[0], Math.min(widths.logs[1], size.width - lines - 4)],
-    isLow: (size.height - 2 * KEY_LINE) / servers.length < TALL_ROW,
+    rowHeight,
   });
   const right = columns.at(-1)!.left + columns.at(-1)!.width;
 
@@ -136,7 +141,9 @@ export function logsDisplay(request: LogsRequest): LogsDisplay {
   // In a low picture, the notes replace the key. They take its line too, unless Heal stands there.
   const hasKey = footer === 0 || size.height >= 320;
   const keyLine = hasKey || world.cuts.some(Boolean) ? KEY_LINE : 0;
-  const layout = cachedLayout({ ...size, height: size.height - footer - keyLine }, widths, {
+  const countLine =
+    reach === undefined && !isPlain && rowHeight - COUNT_LINE / servers.length >= TALL_ROW ? COUNT_LINE : 0;
+  const layout = cachedLayout({ ...size, height: size.height - footer - keyLine - countLine }, widths, {
     sides,
     invited: marks.invited?.groups,
     exchange: exchange && [exchange.request.message.from, exchange.request.message.to],
@@ -179,17 +186,16 @@ export function logsDisplay(request: LogsRequest): LogsDisplay {
   const pointers = request.hidesPointers ? [] : viewModel.pointers(world);
   const rows = rowsOf({ world, viewModel, reading, pointers, hidesHints: marks.hidesHints }, layout, columns);
   const lowest = rows.at(-1)!;
+  const foot = Math.max(lowest.top + lowest.height + 8, layout.heights.bottom - (exchange ? 0 : 8));
+  // A count of all rows would mislead if some do not vote, or show a liar's claims.
+  const isCounted =
+    countLine > 0 && rails.length === 0 && !marks.hidesHints && !servers.some((id) => id in world.byzantine);
   return {
     ...{ reading, layout, columns, nodes, rows, rails, below, captions, right, fontSize },
     notes: [...beside, ...status],
     region: regionOf(rows, layout),
-    keyTop: !hasKey
-      ? Infinity
-      : footer > 0
-        ? size.height - KEY_LINE
-        : Math.min(
-            height,
-            Math.max(lowest.top + lowest.height + 8, layout.heights.bottom - (exchange ? 0 : 8)),
-          ),
+    counts: isCounted ? countsOf(reading, layout.ring, columns, viewModel.firstEpoch) : [],
+    countsTop: foot,
+    keyTop: !hasKey ? Infinity : footer > 0 ? height : Math.min(height, foot + countLine),
   };
 }
