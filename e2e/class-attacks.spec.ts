@@ -135,7 +135,7 @@ test('a phone chooses a traitor’s lies, and runs the rounds', async ({ browser
   const { projector, link } = await openRoom(browser, './#/lesson/generals-camp/traitor');
   const phone = await device(browser, link);
   await node(phone, 'C').tap();
-  await button(phone, 'Make it lie').tap();
+  await button(phone, 'Make it a traitor').tap();
   await phone
     .getByRole('group', { name: /^To L3/ })
     .getByRole('button', { name: 'RETREAT' })

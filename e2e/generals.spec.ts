@@ -47,8 +47,7 @@ test(
     await page.keyboard.press('Escape');
     await finish(page, 2);
     expect(await decisions(page)).toEqual(['ATTACK', 'ATTACK']);
-    const row = page.getByRole('row').filter({ has: page.getByRole('rowheader', { name: /L1/ }) });
-    await expect(row).toContainText('EAT');
+    await expect(page.locator('.camp')).toContainText('L3 to L1: EAT, a lie');
     await page.reload();
     await expect(node(page, 'L3')).toHaveAccessibleName(/traitor/);
     expect(await decisions(page)).toEqual(['ATTACK', 'ATTACK']);
@@ -141,7 +140,7 @@ test('three to ten generals fit the figure, and ten reach a decision', async ({ 
 });
 
 test('relayed values expand path by path', async ({ open: page }) => {
-  await openLab(page, 'generals/seven');
+  await openLab(page, 'generals/seven?panel=received');
   await page.getByRole('combobox', { name: /speed/i }).selectOption('8');
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect.poll(() => decisions(page)).not.toContain('');

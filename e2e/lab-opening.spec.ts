@@ -388,7 +388,7 @@ for (const [width, height] of [
 
 test('the majorities of seven generals are in view', async ({ open: page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
-  await openLab(page, 'generals/seven?at=186');
+  await openLab(page, 'generals/seven?at=186&panel=received');
   const table = page.getByRole('region', { name: 'Values received' });
   await expect(table.getByRole('columnheader', { name: 'majority' })).toBeInViewport({ ratio: 0.99 });
 });

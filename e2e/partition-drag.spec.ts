@@ -198,8 +198,6 @@ test.describe('on a phone', () => {
 test('a drag may start on a general, and does not open the menu', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openLab(page, 'generals/four');
-  await expect(page.locator('.received')).toBeVisible();
-  // The generals move once more when the panel has loaded, and this waits until they rest.
   await page.locator('.figure-main [data-node=L2]').hover();
   const from = await middleOf(page, 'L2');
   await dragMouse(page, [from, { x: from.x + 120, y: from.y - 120 }]);

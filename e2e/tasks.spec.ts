@@ -50,7 +50,7 @@ test('the list of moves opens the menu in which a strategy is chosen', async ({ 
   await page.getByText('List available moves').click();
   await page.getByRole('button', { name: /oves for L2…/ }).click();
   await expect(page.getByRole('dialog', { name: /L2/ })).toBeVisible();
-  await page.getByRole('button', { name: 'Make it lie' }).click();
+  await page.getByRole('button', { name: 'Make it a traitor' }).click();
   await expect(page.getByLabel('What it will send')).toBeInViewport();
 });
 

@@ -178,7 +178,7 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
     await page.goTo('#/lesson/generals-camp/traitor');
     await page.see('.task-bar');
     await page.click(node('C'));
-    for (const name of ['Make it lie', 'RETREAT', 'Done']) await page.click('.popover button', name);
+    for (const name of ['Make it a traitor', 'RETREAT', 'Done']) await page.click('.popover button', name);
     await page.click('.lesson-nav button', 'Run all rounds');
     await page.see('.task-says', 'You broke it');
     await page.click('.lesson-nav button', 'Add the rule and replay');

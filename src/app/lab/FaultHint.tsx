@@ -10,6 +10,9 @@ export const FaultHint = ({ player }: { readonly player: Player }): ReactElement
     {hasTimingFaults(player.protocol) && (
       <span className="figure-link-hint">, a message to drop it, or a link to cut it</span>
     )}
+    {player.protocol.viewModel.scenery === 'camp' && (
+      <span className="figure-link-hint">, or a road to cut it</span>
+    )}
     . <span className="figure-drag-hint">{dragHint(player)}</span>
   </p>
 );

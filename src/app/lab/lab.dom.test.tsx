@@ -101,7 +101,9 @@ describe('faults', () => {
       return all('.message-menu button').map(({ textContent }) => textContent);
     };
     expect(await offers()).toEqual(['Deliver', 'Drop', 'More ›']);
-    await click(node('C'), 'Make it lie');
+    await click(node('C'), 'More ›');
+    await fill(all('.node-menu select')[0]!, 'honest');
+    await press('Escape');
     expect(await offers()).toEqual([
       ...Array<unknown>(3).fill(expect.stringMatching(/^Say [A-Z]+$/)),
       'Deliver',
@@ -153,6 +155,19 @@ describe('faults', () => {
     for (const box of all('.composer input[type=checkbox]'))
       if ((box as HTMLInputElement).checked) await click(box);
     expect(button('Send').disabled).toBe(true);
+  });
+
+  it('goes back to let a general lie after the run is over', async () => {
+    await openPage('#/lab/generals/loyal?seed=3&at=21&mode=paused');
+    expect(all('.received')).toEqual([]);
+    expect(all('.camp .trail')).toHaveLength(9);
+    await click(node('L3'), 'Make it a traitor');
+    expect(text('.node-menu')).toContain('The run has gone back');
+    expect(all('.camp .trail')).toEqual([]);
+    await click('nothing');
+    expect(decodeURIComponent(location.hash)).toContain('tells L2 nothing');
+    await click('Make it loyal');
+    expect(all('.camp-traitor, .camp-faulty')).toEqual([]);
   });
 
   it('shows the camp as one general sees it', async () => {

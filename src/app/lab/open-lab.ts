@@ -85,7 +85,7 @@ export function firstPicture(lab: Lab): Picture {
   return lab.protocol.viewModel.isAboutLogs && isPartitioned ? 'logs' : 'network';
 }
 
-/** Whether the servers' entries or the acceptors' cards tell its story, so that a table would begin empty. A run that starts from given logs is about comparing them whole. */
+/** Whether the servers' entries, the generals' tallies or the acceptors' cards tell its story, so that a table would begin empty. A run that starts from given logs is about comparing them whole. */
 export function needsNoTable(lab: Lab): boolean {
   const { viewModel } = lab.protocol;
   const world = startingWorld(lab);
@@ -95,6 +95,7 @@ export function needsNoTable(lab: Lab): boolean {
     !viewModel.rows?.(world) &&
     !world.nodes.some((node) => viewModel.nodeDisplay(node, world).card);
   if (lab.origin) return false;
+  if (viewModel.scenery === 'camp') return true;
   return logs.length > 0 ? isRing && logs.every(({ last }) => last <= 1) : HAS_PANEL.ledger(viewModel);
 }
 

@@ -23,7 +23,8 @@ it.each(courseChallenges())('$id can be solved from its menus', async ({ challen
         const props = { player, world, act, node: nodeOf(world, move.node), allows: movesAllowedBy(player) };
         await show(<NodeMenu key={index} {...props} onAsk={undefined} onClose={vi.fn()} state={null} />);
         expect(all('.node-menu button:disabled')).toEqual([]);
-        if (move.kind === 'turn') expect(text('.node-menu')).toMatch(/Make it lie|Choose its lies/);
+        if (move.kind === 'turn')
+          expect(text('.node-menu')).toMatch(/Make it (lie|a traitor)|Choose its lies/);
         else {
           for (const button of all('.node-menu > button')) button.click();
           // The menu makes up a command of its own.

@@ -103,11 +103,11 @@ it('a task does not offer the search that would solve it', async () => {
 
 it('a general that is made loyal again before the start counts toward a disagreement', async () => {
   await openPage('#/lesson/generals-camp/traitor?stop=attack');
-  await click(node('L3'), /Make it lie/, /^More/);
+  await click(node('L3'), /Make it a traitor/, /^More/);
   await fill(all('.popover select')[0]!, '');
   expect(status()).toContain('L3 follows the protocol again.');
   await press('Escape');
-  await click(node('C'), /Make it lie/);
+  await click(node('C'), /Make it a traitor/);
   await click(all('.popover button').findLast((one) => textOf(one).includes('RETREAT'))!);
   await press('Escape');
   await click('Run all rounds');

@@ -16,13 +16,14 @@ export function LieChoices({ player, world, node, most }: LieChoicesProps): Reac
   if (!(node in world.byzantine)) return null;
   const statements = adversaryOf(player.protocol).statements(world, node);
   if (statements.length === 0) return null;
+  const isAboutOne = statements.every(({ about }) => about === statements[0]!.about);
   return (
     <div className="lie-choices" role="group" aria-label="What it will send">
       {statements.map(({ to, about, now, choices, instead }) => {
         const label = about === undefined ? `To ${to}` : `To ${to} about ${about}`;
         return (
           <div key={label} role="group" aria-label={label}>
-            <span aria-hidden="true">{label}</span>
+            <span aria-hidden="true">{isAboutOne ? `To ${to}` : label}</span>
             <div className="picture-switch">
               {[...new Set([...choices.slice(0, most), now, undefined])].map((word) => (
                 <button

@@ -120,7 +120,7 @@ export function MainPicture({
     player.protocol.lessonScenery === 'valley' && moment.world.nodes.length === 2 ? (
       <ValleyView {...shared} />
     ) : viewModel.scenery ? (
-      <NetworkFigure {...shared} />
+      <NetworkFigure {...shared} isFreePlay={isFreePlay} />
     ) : (
       <Enlarged>
         <NetworkFigure {...shared} />

@@ -14,7 +14,7 @@ import { offersStrategies } from './fault-choices.ts';
 import { nodeActionsOf } from './node-actions.ts';
 import { isFocusFree } from '../shell/focus.ts';
 import { LieChoices } from './LieChoices.tsx';
-import { firstLies, liarActions, liarInTask } from './liar.ts';
+import { firstLies, liarActions, liarInTask, momentForLies } from './liar.ts';
 import { ByzantineMenu } from './ByzantineMenu.tsx';
 import { WhyButton, WhyMenu } from './WhyMenu.tsx';
 import { NodeFaultsMenu } from './NodeFaultsMenu.tsx';
@@ -38,7 +38,7 @@ function whyNoMoves(player: Player, node: NodeId, moves: readonly Move[]): strin
 /** The most actions between Isolate and More. */
 const MAIN_ACTIONS = 2;
 
-/** A task in the camp is about ATTACK and RETREAT. The other orders are behind More. */
+/** The camp is about ATTACK and RETREAT. The other orders are behind More. */
 const MAIN_ORDERS = 2;
 
 const MAX_COMMAND_LENGTH = 24;
@@ -84,19 +84,32 @@ export function NodeMenu({
   const isByzantine = id in world.byzantine;
   const turns = allows ? firstLies(adversary, world, id) : [];
   const mayTurn = turns.every(may) && offersStrategies(protocol, world, id, allows !== undefined);
+  const isCamp = protocol.viewModel.scenery === 'camp';
   const isTurnMain =
-    mayTurn &&
-    (isByzantine ||
-      allows !== undefined ||
-      protocol.tolerates !== undefined ||
-      protocol.viewModel.scenery === 'camp');
+    mayTurn && (isByzantine || allows !== undefined || protocol.tolerates !== undefined || isCamp);
   const main = allows
     ? others.filter(({ action }) => may(action))
     : others.filter(({ isMain }) => isMain).slice(0, MAIN_ACTIONS - Number(isTurnMain));
   const liar = isTurnMain && !isByzantine ? (allows ? liarInTask : liarActions)(adversary, world, id) : [];
-  const isCampTask = protocol.viewModel.scenery === 'camp' && allows !== undefined;
+  const isCampTask = isCamp && allows !== undefined;
+  const isCampLab = isCamp && isTurnMain && player.store.getState().mode === 'lab';
+  const [hasGoneBack, setHasGoneBack] = useState(false);
+  // The generals decide only once, so a lie that came too late would change nothing.
+  const chooseLies = (): void => {
+    const { index } = player.moment();
+    const from = momentForLies(adversary, player.run().branch, index, id);
+    if (from < index) player.seekIndex(from);
+    setHasGoneBack(from < index);
+    const then = player.moment().world;
+    if (!(id in then.byzantine)) player.act(...liarActions(adversary, then, id));
+    setView('lies');
+  };
+  const play = (): void => {
+    onClose();
+    player.play();
+  };
   const lie = (): void => {
-    // In the lab the attack should play at once. A task is about which lies to tell.
+    // In free play the attack should play at once. A task is about which lies to tell.
     if (liar.length > 0 && !allows) return act(...liar);
     if (liar.length > 0 && player.act(...liar)) player.finish();
     const now = player.moment().world;
@@ -104,6 +117,7 @@ export function NodeMenu({
       id in now.byzantine && (isCampTask || adversary.statements(now, id).length > 0) ? 'lies' : 'more',
     );
   };
+  const lieLabel = liar.length === 0 ? 'Choose its lies…' : isCamp ? 'Make it a traitor' : 'Make it lie';
   const display = protocol.viewModel.nodeDisplay(node, world);
   const role = up
     ? describeRole(display.role, clockInWords(display.epoch), protocol.facts.node(node, world).leads)
@@ -124,6 +138,11 @@ export function NodeMenu({
       </h2>
       {!hasMoves && <NoMoves reason={whyNoMoves(player, id, [...listed, ...turns])} />}
       {view === 'short' && <InvitedChoice player={player} selection={{ kind: 'node', id }} act={act} />}
+      {view === 'short' && isCampLab && (
+        <Button variant="primary" className="node-menu-first" onClick={chooseLies}>
+          {lieLabel}
+        </Button>
+      )}
       {(view === 'short' || view === 'more') && (
         <>
           {may(power.action) && (
@@ -142,15 +161,18 @@ export function NodeMenu({
           {main.map(item)}
         </>
       )}
-      {view === 'short' && isTurnMain && (
+      {view === 'short' && isTurnMain && !isCampLab && (
         <Button variant="quiet" onClick={lie}>
-          {liar.length > 0 ? 'Make it lie' : 'Choose its lies…'}
+          {lieLabel}
         </Button>
       )}
       {view === 'lies' && (
         <>
-          <p className="menu-says">{`${id} is ${faultyWord(protocol)}${isByzantine && adversary.statements(world, id).length === 0 ? ', but it has no message to send.' : '. Choose what it sends.'}`}</p>
-          <LieChoices player={player} world={world} node={id} most={isCampTask ? MAIN_ORDERS : undefined} />
+          <p className="menu-says">
+            {`${id} is ${faultyWord(protocol)}${isByzantine && adversary.statements(world, id).length === 0 ? ', but it has no message to send.' : '. Choose what it sends.'}`}
+            {hasGoneBack && ' The run has gone back to before its last messages.'}
+          </p>
+          <LieChoices player={player} world={world} node={id} most={isCamp ? MAIN_ORDERS : undefined} />
         </>
       )}
       {view === 'short' && onInspect && (
@@ -171,7 +193,16 @@ export function NodeMenu({
           <Button variant="quiet" onClick={() => setView('more')}>
             More <span aria-hidden="true">›</span>
           </Button>
-          {view === 'lies' ? (
+          {view === 'lies' && isCampLab ? (
+            <>
+              <Button variant="quiet" onClick={() => act({ kind: 'turn', node: id, way: '' })}>
+                Make it loyal
+              </Button>
+              <Button variant="primary" icon="play" onClick={play}>
+                Play
+              </Button>
+            </>
+          ) : view === 'lies' ? (
             <Button onClick={onClose}>Done</Button>
           ) : (
             onAsk && <WhyButton player={player} node={id} onOpen={() => setView('why')} />

@@ -6,6 +6,7 @@ import { sameContent } from '../../engine/fingerprint.ts';
 import { type Body, type Message, type NodeId, nodeOf, type World } from '../../engine/world.ts';
 import { ifPossible, readingInput } from '../../engine/impossible.ts';
 import { isActive } from '../../engine/node-faults.ts';
+import type { Branch, Moment } from '../../simulator/timeline/timeline.ts';
 
 /** Liars who contradict each other fool nobody, so a new one tells each node the story that the others tell it. */
 function joiningOthers(adversary: Adversary, { byzantine, setup }: World, node: NodeId): readonly Action[] {
@@ -73,6 +74,24 @@ export const liarInTask = (adversary: Adversary, world: World, node: NodeId): re
   adversary.ways(node, world.setup).some(({ text }) => text === 'honest') && adversary.worst
     ? [{ kind: 'turn', node, way: 'honest' }]
     : liarActions(adversary, world, node).filter(({ kind }) => kind === 'turn');
+
+/**
+ * The moment from which a general's lies can be chosen: the present while it has something left to send, and otherwise the
+ * latest action of the user or the scenario after which it had.
+ */
+export function momentForLies(
+  adversary: Adversary,
+  { moments }: Branch,
+  index: number,
+  node: NodeId,
+): number {
+  const hasChoice = ({ world }: Moment): boolean =>
+    adversary.statements({ ...world, byzantine: { [node]: 'honest', ...world.byzantine } }, node).length > 0;
+  const isCandidate = (moment: Moment): boolean => [0, index].includes(moment.index) || moment.by === 'user';
+  return (
+    moments.slice(0, index + 1).findLast((moment) => isCandidate(moment) && hasChoice(moment))?.index ?? index
+  );
+}
 
 /** A task must allow these before a node's menu offers any lie: becoming a liar, or staying one. */
 export const firstLies = (adversary: Adversary, world: World, node: NodeId): readonly Action[] => [

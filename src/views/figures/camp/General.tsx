@@ -8,7 +8,7 @@ import { boxStyle } from './box.ts';
 import { coatOf } from './coat.ts';
 import type { ReceivedChip, GeneralShape } from './general-shape.ts';
 import { Person } from './Person.tsx';
-import type { Detail } from './general-place.ts';
+import { type Detail, type GeneralPlace, nameSideOf } from './general-place.ts';
 
 interface Props {
   readonly general: GeneralShape;
@@ -20,8 +20,14 @@ interface Props {
   /** The one general that Tab reaches; arrow keys go on from there. */
   readonly tabStop: boolean;
   readonly onPress: (id: NodeId) => void;
+  readonly onPoint: (id: NodeId) => void;
   readonly onNavigate: (id: NodeId, event: KeyboardEvent) => void;
 }
+
+const placementClasses = ({ words }: GeneralPlace, side: number): readonly string[] => [
+  words === 'stacked' ? 'camp-stacked' : 'camp-beside',
+  side > 0 ? 'camp-rightward' : 'camp-leftward',
+];
 
 function ChipMark({ chip }: { readonly chip: ReceivedChip }): ReactElement {
   return (
@@ -49,9 +55,10 @@ function Chips({ chips, more }: Pick<GeneralShape, 'chips' | 'more'>): ReactElem
 }
 
 function Head({ general }: { readonly general: GeneralShape }): ReactElement {
-  const { plot, chips, thought, decision } = general;
-  const thinks = chips.length > 0 || thought !== '';
-  const names = ['camp-mind', `camp-${plot.words}`, plot.facing > 0 ? 'camp-rightward' : 'camp-leftward'];
+  const { plot, thought, decision } = general;
+  const hasChips = general.chips.length > 0 && !general.hasTallyBelow;
+  const thinks = hasChips || thought !== '';
+  const names = ['camp-mind', ...placementClasses(plot, plot.facing)];
   return (
     <div className={names.join(' ')} style={boxStyle(plot.head)} aria-hidden="true">
       <Presence initial={false}>
@@ -80,7 +87,7 @@ function Head({ general }: { readonly general: GeneralShape }): ReactElement {
               <i className="camp-puffs" />
             </span>
           )}
-          {chips.length > 0 && <Chips {...general} />}
+          {hasChips && <Chips {...general} />}
         </span>
       )}
     </div>
@@ -96,6 +103,7 @@ function GeneralView({
   pickable,
   tabStop,
   onPress,
+  onPoint,
   onNavigate,
 }: Props): ReactElement {
   const { id, plot, up, traitor, isFaulty, role, decision, isHighlighted, says } = general;
@@ -114,7 +122,7 @@ function GeneralView({
       {decision.text}
     </span>
   );
-  const nameNames = ['camp-name', `camp-${plot.words}`, plot.facing > 0 ? 'camp-rightward' : 'camp-leftward'];
+  const nameNames = ['camp-name', ...placementClasses(plot, nameSideOf(plot))];
   return (
     <div className={names.join(' ')} style={style}>
       <button
@@ -129,6 +137,8 @@ function GeneralView({
         onClick={() => {
           onPress(id);
         }}
+        onPointerEnter={() => onPoint(id)}
+        onFocus={() => onPoint(id)}
         onKeyDown={(event) => {
           onNavigate(id, event);
         }}
@@ -142,7 +152,7 @@ function GeneralView({
         </b>
         {detail === 'least' && decided ? (
           decided
-        ) : !hasHead && role === '' && general.chips.length > 0 ? (
+        ) : (!hasHead || general.hasTallyBelow) && role === '' && general.chips.length > 0 ? (
           <Chips {...general} />
         ) : (
           role !== '' && <span className="camp-role detail">{role}</span>

@@ -8,6 +8,7 @@ import { usePlaying } from '../../shared/motion/motion.ts';
 import { useSize } from '../../shared/drawing/size.ts';
 import { annotationsOf } from '../../shared/arrows/annotations.ts';
 import { Messages } from '../../shared/arrows/Messages.tsx';
+import { Trails } from '../../shared/arrows/Trails.tsx';
 import { type PartsOf, useArrangement } from '../../shared/arrows/useArrangement.ts';
 import { Partition } from '../../shared/partition/Partition.tsx';
 import { boxStyle } from './box.ts';
@@ -20,6 +21,7 @@ import { type CampLayout, campLayout } from './layout.ts';
 import { Messenger } from './Messenger.tsx';
 import { atReceiver, campFigure, levelAt } from './messenger-shape.ts';
 import { campDisplay } from './display.ts';
+import { useStandingArrows } from './useStandingArrows.ts';
 import { useMarks } from '../../shared/subject/marks.ts';
 import '../../shared/drawing/faces.css';
 import './view.css';
@@ -29,6 +31,8 @@ export interface CampViewProps extends NetworkProps {
   readonly viewpoint?: NodeId | undefined;
   /** Uses the projector's layout. */
   readonly isPresented?: boolean | undefined;
+  /** No lesson says what the picture is about, so every order and relay stays as an arrow. */
+  readonly isFreePlay?: boolean | undefined;
 }
 
 /** The position of the count of undrawn messengers. */
@@ -57,7 +61,7 @@ export function CampView(props: CampViewProps): ReactElement {
     isPresented,
     isManual,
   } = props;
-  const marks = useMarks();
+  const given = useMarks();
   const { world } = moment;
   const { cluster } = world.setup;
   const absentNode = viewModel.absentNode?.(world);
@@ -73,6 +77,7 @@ export function CampView(props: CampViewProps): ReactElement {
         : undefined,
     [size, ids, compact, isPresented],
   );
+  const { marks, followed, arrows, labels, follow } = useStandingArrows(root, layout, given, props);
   const selectedMessage = selection?.kind === 'message' ? selection.id : undefined;
   // Only a token can take the author's label, or recede.
   const asTokens = marks.subject?.isNamed === true && marks.subject.messages.some(({ ended }) => !ended);
@@ -80,9 +85,30 @@ export function CampView(props: CampViewProps): ReactElement {
   const display = useMemo(() => {
     const whole =
       layout &&
-      campDisplay(world, viewModel, layout, quorums, viewpoint, selectedMessage, moment.history, level);
+      campDisplay(
+        world,
+        viewModel,
+        layout,
+        quorums,
+        viewpoint,
+        selectedMessage,
+        moment.history,
+        level,
+        isManual ? undefined : followed,
+      );
     return whole && isManual ? { ...whole, flights: whole.flights.map(atReceiver) } : whole;
-  }, [world, viewModel, layout, quorums, viewpoint, selectedMessage, moment.history, level, isManual]);
+  }, [
+    world,
+    viewModel,
+    layout,
+    quorums,
+    viewpoint,
+    selectedMessage,
+    moment.history,
+    level,
+    isManual,
+    followed,
+  ]);
   const annotations = useMemo(
     () =>
       layout &&
@@ -90,7 +116,8 @@ export function CampView(props: CampViewProps): ReactElement {
       annotationsOf(marks, moment.index, display.tokens, campFigure(viewModel, layout, viewpoint)),
     [marks, moment.index, viewModel, layout, display, viewpoint],
   );
-  const hasTrails = asTokens || annotations?.trails.some(({ state }) => state !== 'in flight') === true;
+  const hasTrails =
+    asTokens || arrows.length > 0 || annotations?.trails.some(({ state }) => state !== 'in flight') === true;
 
   const { stop, press, walk, pressMessage, dropMessage } = useNetworkInput(root, ids, props);
 
@@ -112,8 +139,9 @@ export function CampView(props: CampViewProps): ReactElement {
         hasHeal,
         hasMenu: !isPresented,
         compact,
+        labels,
       }),
-    [layout, display, hasCityName, hasBound, hasHeal, isPresented, compact],
+    [layout, display, hasCityName, hasBound, hasHeal, isPresented, compact, labels],
   );
   const { resting, em, moves } = useArrangement(root, partsOf, annotations, props);
 
@@ -154,6 +182,7 @@ export function CampView(props: CampViewProps): ReactElement {
               pickable={pickable?.nodes.includes(general.id) ?? false}
               tabStop={general.id === stop}
               onPress={press}
+              onPoint={follow}
               onNavigate={walk}
             />
           ))}
@@ -190,6 +219,9 @@ export function CampView(props: CampViewProps): ReactElement {
             isHidden={viewpoint !== undefined}
             onPress={(at) => onSelect(linkAt(display.roads, at))}
           />
+          <div className="flights">
+            <Trails trails={arrows} labels={labels} tokens={[]} notes={[]} />
+          </div>
           <Messages
             {...{ resting, em, playhead, selection, pressMessage, dropMessage }}
             annotations={annotations}

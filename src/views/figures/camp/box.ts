@@ -1,4 +1,5 @@
 /** Axis-aligned boxes for collision tests, in CSS px. */
+import type { Footprint } from '../../shared/arrows/placement.ts';
 import type { Point } from '../../shared/drawing/geometry.ts';
 
 /** A box given by its edges. */
@@ -13,6 +14,14 @@ export interface Box {
 export function boxAt({ x, y }: Point, width: number, height: number): Box {
   return { left: x - width / 2, top: y - height / 2, right: x + width / 2, bottom: y + height / 2 };
 }
+
+/** A box by its center. */
+export const footprintOf = ({ left, top, right, bottom }: Box): Footprint => ({
+  x: (left + right) / 2,
+  y: (top + bottom) / 2,
+  width: right - left,
+  height: bottom - top,
+});
 
 /** Whether two boxes come nearer to each other than `gap`. */
 export function touch(a: Box, b: Box, gap = 0): boolean {

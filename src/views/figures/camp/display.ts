@@ -78,6 +78,7 @@ export function campDisplay(
   selected?: number,
   history?: unknown,
   level?: MessengerShape['level'] | 'token',
+  followed?: NodeId,
 ): CampDisplay {
   const known = viewpoint === undefined ? world : asKnownTo(world, viewpoint);
   const bound = viewModel.faultBound?.(world, history);
@@ -101,7 +102,7 @@ export function campDisplay(
       );
       return general ? [general] : [];
     }),
-    ...messengersOf(known, viewModel, layout, viewpoint, selected, level),
+    ...messengersOf(known, viewModel, layout, viewpoint, selected, level, followed),
     roads: layout.roads
       .filter((road) => !isAcross(road))
       .map((road) => ({

@@ -8,8 +8,8 @@ import type { FontSizes } from '../../shared/drawing/font-sizes.ts';
 import type { Size } from '../../shared/drawing/size.ts';
 import { oneWayCutFootprints } from '../../shared/partition/cut-footprints.ts';
 import { healPart } from '../../shared/partition/heal-part.ts';
-import type { Detail } from './general-place.ts';
-import type { Box } from './box.ts';
+import { type Detail, nameSideOf } from './general-place.ts';
+import { type Box, footprintOf } from './box.ts';
 import type { GeneralShape } from './general-shape.ts';
 import { type CampLayout, WIDE } from './layout.ts';
 import type { MessengerShape } from './messenger-shape.ts';
@@ -38,25 +38,12 @@ const LETTERING: Readonly<
   initials: { name: 14.5, spacing: 0 },
 };
 
-const footprintOf = ({ left, top, right, bottom }: Box): Footprint => ({
-  x: (left + right) / 2,
-  y: (top + bottom) / 2,
-  width: right - left,
-  height: bottom - top,
-});
-
 const widthOf = (text: string, size: number, spacing = 0): number =>
   textWidth(text, 'sans-measured', size, spacing);
 
 /** Rows in a general's box. `level` is 0.5 if they are in its middle, and 1 if they stand on its lower edge. */
-function stacked(
-  rows: readonly Size[],
-  box: Box,
-  level: number,
-  { plot }: GeneralShape,
-): readonly Footprint[] {
+function stacked(rows: readonly Size[], box: Box, level: number, side: number): readonly Footprint[] {
   const { x, width, height } = footprintOf(box);
-  const side = plot.words === 'beside' ? plot.facing : 0;
   let bottom = box.top + level * rows.reduce((left, row) => left - row.height, height);
   return rows.map((row) => {
     bottom += row.height;
@@ -81,18 +68,18 @@ function nameOf(general: GeneralShape, detail: Detail, { smallest }: FontSizes):
   const below =
     (isInitials ? 0 : decided) ||
     widthOf(isInitials ? role : role.toUpperCase(), smallest, spacing) ||
-    (banner ? 0 : chipsOf(general, smallest, isInitials ? 4 : 12));
+    (banner && !general.hasTallyBelow ? 0 : chipsOf(general, smallest, isInitials ? 4 : 12));
   const rows = [
     { width: widthOf(id, name) + (isInitials ? decided : 0), height: 1.1 * name },
     ...(below > 0 ? [{ width: below, height: 1.3 * smallest }] : []),
   ];
-  return stacked(rows, plot.name, 0.5, general);
+  return stacked(rows, plot.name, 0.5, nameSideOf(plot));
 }
 
 /** A general's decision, thought and received values. */
 function headOf(general: GeneralShape, detail: Detail, { scale, smallest }: FontSizes): readonly Footprint[] {
   const {
-    plot: { head },
+    plot: { head, words: placement, facing },
     decision,
     thought,
   } = general;
@@ -102,7 +89,7 @@ function headOf(general: GeneralShape, detail: Detail, { scale, smallest }: Font
   const text = wrappedText(thought, head.right - head.left - 26, (line) =>
     textWidth(line, 'serif-measured', 13 * scale),
   );
-  const chips = chipsOf(general, smallest, 12);
+  const chips = general.hasTallyBelow ? 0 : chipsOf(general, smallest, 12);
   const words = {
     width: Math.max(chips, text.lines && text.width + 26),
     height: (chips && 1.3 * smallest + 8) + (text.lines && 15.6 * scale * text.lines + 10),
@@ -118,7 +105,7 @@ function headOf(general: GeneralShape, detail: Detail, { scale, smallest }: Font
       : []),
     ...(words.width > 0 ? [words] : []),
   ];
-  return stacked(rows, head, 1, general);
+  return stacked(rows, head, 1, placement === 'stacked' ? 0 : facing);
 }
 
 function messengerAt(
@@ -143,6 +130,8 @@ interface Shown {
   readonly hasHeal: boolean;
   readonly hasMenu: boolean;
   readonly compact: boolean | undefined;
+  /** The labels of the arrows that stay. */
+  readonly labels: readonly Footprint[];
 }
 
 const menuOf = ({ width, height }: Size, scale: number, compact = false): Box => {
@@ -174,7 +163,7 @@ export function estimatedParts(
   return {
     frame: layout,
     nodes: layout.plots.map(({ sprite }) => footprintOf(sprite)),
-    cuts: roads.flatMap(({ line, cut }) => oneWayCutFootprints(line, cut)),
+    cuts: [...roads.flatMap(({ line, cut }) => oneWayCutFootprints(line, cut)), ...shown.labels],
     texts: [
       ...generals.flatMap((general) => [
         ...nameOf(general, detail, fonts),

@@ -6,8 +6,8 @@ import type { Box } from './box.ts';
 /** How much text is shown for a general. `initials` abbreviates the values and the decision, so that both fit. */
 export type Detail = 'full' | 'brief' | 'bare' | 'tiny' | 'least' | 'initials';
 
-/** Labels go above and below the general, or in a column on the outer side. */
-export type LabelPlacement = 'stacked' | 'beside';
+/** Labels go above and below the general, or in a column on the outer side. `split`: the name is on the inner side. */
+export type LabelPlacement = 'stacked' | 'beside' | 'split';
 
 /** A general's place. CSS px. */
 export interface GeneralPlace {
@@ -29,6 +29,10 @@ export interface GeneralPlace {
   /** Messengers cross the thought bubble's area. */
   readonly crossed: boolean;
 }
+
+/** The side of the general on which its name stands: 1 is right, and 0 is below. */
+export const nameSideOf = ({ words, facing }: GeneralPlace): number =>
+  words === 'stacked' ? 0 : words === 'split' ? -facing : facing;
 
 /** The height in px of the row of received values, below the thought. */
 const CHIPS = 28;

@@ -27,6 +27,8 @@ export interface GeneralShape {
   readonly chips: readonly ReceivedChip[];
   /** The number of values that do not fit. */
   readonly more: number;
+  /** The decision has taken the place of the values, which then take that of the role. */
+  readonly hasTallyBelow: boolean;
   /** The thought bubble's text; empty for none. */
   readonly thought: string;
   readonly decision: ReceivedChip | undefined;
@@ -117,13 +119,17 @@ export function generalOf(
   const isFaulty = countsAsFault && up && !traitor;
   // When space is short, label only faults.
   const isShort = detail !== 'full' && detail !== 'brief';
-  const role = !up ? 'crashed' : traitor ? 'traitor' : isFaulty ? 'faulty' : isShort ? '' : display.role;
+  const fault = !up ? 'crashed' : traitor ? 'traitor' : isFaulty ? 'faulty' : undefined;
   const room = ROOM[detail];
-  // If only one value fits, show the decision.
   const isTaken = decision !== undefined && detail !== 'full';
+  const hasTallyBelow = isTaken && !fault && heard.length > 0 && detail !== 'least' && detail !== 'initials';
+  const role = fault ?? (isShort || hasTallyBelow ? '' : display.role);
   const fitted = chipsOf(heard, room.chips);
   // Two counted initials, such as 4× A and 2× R, are narrower than their estimate.
-  const isTally = detail === 'tiny' && fitted.chips.length === 0 && countedChips(heard).length === 2;
+  const isTally =
+    (detail === 'tiny' || detail === 'least') &&
+    fitted.chips.length === 0 &&
+    countedChips(heard).length === 2;
   const values = isTally ? { chips: countedChips(heard).map(abbreviated), more: 0 } : fitted;
   // Another general's viewpoint shows only who this one is.
   const { received: _, decision: __, badge: ___, ...unseen } = display;
@@ -135,7 +141,8 @@ export function generalOf(
     traitor: traitor && up,
     isFaulty,
     role,
-    ...(isTaken ? { chips: [], more: 0 } : values),
+    hasTallyBelow,
+    ...(isTaken && !hasTallyBelow ? { chips: [], more: 0 } : values),
     thought: decision === undefined && textWidth(thought, 'serif', 13) <= room.thought ? thought : '',
     decision: decision && chipOf(decision),
     ...(detail === 'initials' && {

@@ -251,7 +251,8 @@ function finished(
     cornerFor(sizes, plots, width, height, upper, [...taken, ...others, ...traffic]) ??
     cornerFor(sizes, plots, width, height, upper, [...taken, ...others]);
   const promised = bound.right - bound.left < width / 2 ? (place(BOUNDS, []) ?? bound) : bound;
-  const apart = place([CLOCK], [promised]);
+  const apart =
+    place([CLOCK], [promised]) ?? cornerFor([CLOCK], plots, width, height, 0, [...taken, promised]);
   // Without a free corner, it stands below the city, and beyond a road that passes there.
   const below = [0, TRAFFIC.height].map((down) =>
     boxAt({ x: center.x, y: down + (city ? city.at.y + 12 : center.y) }, CLOCK.width, CLOCK.height),

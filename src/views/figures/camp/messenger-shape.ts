@@ -63,7 +63,7 @@ const PER_LINK = 2 ** 20;
 /** Paths depend only on the layout and level, so they are cached. */
 const paths = new WeakMap<CampLayout, Map<RoadLevel | 'token', Paths>>();
 
-function waysAt(layout: CampLayout, level: RoadLevel | 'token'): Paths {
+export function waysAt(layout: CampLayout, level: RoadLevel | 'token'): Paths {
   const known = paths.get(layout) ?? new Map<RoadLevel | 'token', Paths>();
   paths.set(layout, known);
   const { plots, roads } = layout;
@@ -140,9 +140,13 @@ const inWords = (display: MessageDisplay, original: string): string =>
     .map((words, i) => (i === 0 ? words.replace(/\.$/, '') : words))
     .join('; ');
 
+/** The paper's notation for the signatures that follow a value: `:C:L2`. */
+export const signedBy = (signatures: MessageDisplay['signatures'] = []): string =>
+  signatures.map(({ signer, isValid }) => `:${signer}${isValid ? '' : '✕'}`).join('');
+
 /** In full and in short. Signatures are what a signed order is judged by, so both list them. */
-function tokenLabels({ value, label, glyph, signatures = [] }: MessageDisplay): readonly [string, string] {
-  const signed = signatures.map(({ signer, isValid }) => `:${signer}${isValid ? '' : '✕'}`).join('');
+function tokenLabels({ value, label, glyph, signatures }: MessageDisplay): readonly [string, string] {
+  const signed = signedBy(signatures);
   return [(value?.text ?? label) + signed, (value?.text[0] ?? glyph) + signed];
 }
 
@@ -177,7 +181,7 @@ const UNSEEN = {
   isForged: false,
 } as const;
 
-/** The messages in flight. A crowd is thinned to a stable sample, which always includes `selected`. */
+/** The messages in flight. A crowd is thinned to those for `followed`, or to a stable sample, and always includes `selected`. */
 export function messengersOf(
   world: World,
   viewModel: ViewModel,
@@ -185,14 +189,18 @@ export function messengersOf(
   viewpoint: NodeId | undefined,
   selected: number | undefined,
   level = levelOf(world, layout),
+  followed?: NodeId,
 ): {
   readonly flights: readonly MessengerShape[];
   readonly tokens: readonly TokenShape[];
   readonly more: number;
 } {
   const all = world.inFlight.filter(({ from, to }) => from !== to);
-  const oneIn = all.length <= DRAWN ? 1 : 2 ** Math.ceil(Math.log2(all.length / DRAWN));
-  const kept = all.filter(({ id }) => (id + Math.floor(id / PER_LINK)) % oneIn === 0 || id === selected);
+  const wanted = all.filter(
+    ({ id, from, to }) => (followed ?? to) === to || from === layout.plots[0]?.id || id === selected,
+  );
+  const oneIn = wanted.length <= DRAWN ? 1 : 2 ** Math.ceil(Math.log2(wanted.length / DRAWN));
+  const kept = wanted.filter(({ id }) => (id + Math.floor(id / PER_LINK)) % oneIn === 0 || id === selected);
   const indexOf = (id: NodeId) => world.setup.cluster.index.get(id) ?? 0;
   const flights: MessengerShape[] = [];
   const tokens: TokenShape[] = [];
@@ -246,7 +254,7 @@ export function messengersOf(
       path: end === 1 ? lane : part(lane, 0, end),
     });
   }
-  return { flights, tokens, more: all.length - kept.length };
+  return { flights, tokens, more: wanted.length - kept.length };
 }
 
 /** The messenger stands at the end of its way until the reader lets it in. */

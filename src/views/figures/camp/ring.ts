@@ -58,6 +58,12 @@ function boxesOf(
   const from = outer + (detail === 'initials' ? 2 : 6);
   const aside = (width: number) =>
     facing > 0 ? { left: from, right: from + width } : { left: -from - width, right: -from };
+  if (words === 'split')
+    return {
+      sprite,
+      head: { ...aside(headWidth), top: down - headHeight, bottom: down },
+      name: { left: -inner - 6 - nameWidth, right: -inner - 6, top: down - nameHeight, bottom: down },
+    };
   const top = (down - up - nameHeight - headHeight) / 2;
   // Roads reach the lower generals from above, so the shorter label goes on top.
   const [nameTop, headTop] = isLow ? [top, top + nameHeight] : [top + headHeight, top];
@@ -81,6 +87,9 @@ function hull(boxes: readonly Box[]): Box {
     bottom: Math.max(...boxes.map(({ bottom }) => bottom)),
   };
 }
+
+/** With more generals, the lowest one's neighbors leave no room on both its sides. */
+const SPLIT_UP_TO = 6;
 
 /** The minimum radius in px. */
 const LEAST = 30;
@@ -156,8 +165,16 @@ export function tryLayout(
     }
   | undefined {
   const turns = anglesOf(ids.length);
+  // Roads leave the lowest general to both sides, and a column of labels would reach up into one.
+  const placementAt = (turn: number): LabelPlacement =>
+    words(turn) === 'beside' &&
+    Math.sin(turn) > 0.99 &&
+    ids.length <= SPLIT_UP_TO &&
+    ROOMS[measures.detail].head[1] > 0
+      ? 'split'
+      : words(turn);
   const boxes = turns.map((turn) =>
-    boxesOf(Math.cos(turn) > -0.01 ? 1 : -1, words(turn), Math.sin(turn) > 0.5, measures),
+    boxesOf(Math.cos(turn) > -0.01 ? 1 : -1, placementAt(turn), Math.sin(turn) > 0.5, measures),
   );
   const ring = ellipse(
     turns,
@@ -176,7 +193,7 @@ export function tryLayout(
       at,
       scale: measures.scale,
       facing: Math.cos(turn) > -0.01 ? 1 : -1,
-      words: words(turn),
+      words: placementAt(turn),
       name: shifted(name, at),
       head: shifted(head, at),
       sprite: shifted(sprite, at),

@@ -38,7 +38,7 @@ function TrailLine({
       {head > 0 ? (
         <path className="trail-head" d={arrowhead(at, heading, head)} />
       ) : (
-        state !== 'in flight' && <path className="trail-cross" d={cross(at, ARM)} />
+        state !== 'in flight' && state !== 'absent' && <path className="trail-cross" d={cross(at, ARM)} />
       )}
     </g>
   );

@@ -15,7 +15,8 @@ import { inWords, type Wording } from './wording.ts';
 /** The way that a message took, or is taking. */
 export interface ArrowTrail {
   readonly id: number;
-  readonly state: MessageEnd | 'in flight';
+  /** `absent`: a message was due, but none came. */
+  readonly state: MessageEnd | 'in flight' | 'absent';
   readonly path: readonly Point[];
   /** It was lost, and a later message runs beside it. */
   readonly isReplaced: boolean;
