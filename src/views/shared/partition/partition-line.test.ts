@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { circlePoints, type Point } from '../drawing/geometry.ts';
+import { circlePoints, distance, type Point, sideOf } from '../drawing/geometry.ts';
 import { fractionUntil } from '../drawing/path.ts';
-import { partitionLinesBetween } from './partition-line.ts';
+import { island, partitionLinesBetween } from './partition-line.ts';
 import { straightPartitionLine } from './straight-line.ts';
 
 const RING = [...'ABCDE'];
@@ -40,3 +40,58 @@ it('draws a straight partition line midway through the gap, if there is one', ()
   expect(Math.abs(line[0]!.y - line.at(-1)!.y)).toBeGreaterThan(600);
   expect(straightPartitionLine(discs(left, right), discs(middle), partitionedFigure, '')).toBeUndefined();
 });
+
+/** The points of each outline in a path. */
+const outlinesOf = (path: string): readonly (readonly Point[])[] =>
+  path
+    .split('M')
+    .slice(1)
+    .map((part) =>
+      [...part.matchAll(/([-\d.]+),([-\d.]+)/g)].map(([, x, y]) => ({ x: Number(x), y: Number(y) })),
+    );
+
+const outside = (path: string): readonly Point[] =>
+  outlinesOf(path)
+    .flat()
+    .filter(({ x, y }) => Math.min(x, y, 600 - x, 600 - y) < 0);
+
+it.each(['AB CDE', 'A BCDE', 'AB C DE'])('ends the lines between %s inside the figure', (text) => {
+  const groups = text.split(' ').map((group) => [...group]);
+  const lines = partitionLinesBetween(groups, partitionedFigure, () => 0);
+  expect(lines.length).toBeGreaterThan(0);
+  for (const { fiber } of lines) {
+    expect(outlinesOf(fiber)[0]!.length).toBeGreaterThan(50);
+    expect(outside(fiber)).toEqual([]);
+  }
+});
+
+it('narrows between two cards, so that it stays in sight', () => {
+  const card = { width: 120, height: 90 };
+  const places = new Map([235, 365].map((x, i) => [RING[i]!, { at: { x, y: 300 }, radius: 45, card }]));
+  const line = [-24, 624].map((y) => ({ x: 300, y }));
+  const figure = { ...partitionedFigure, places, dividers: () => ({ lines: [line], islands: [] }) };
+  const [points] = outlinesOf(partitionLinesBetween([['A'], ['B']], figure, () => 0)[0]!.hole);
+  const reach = (from: number, to: number): number =>
+    Math.max(...points!.filter(({ y }) => y > from && y < to).map(({ x }) => Math.abs(x - 300)));
+  expect(reach(255, 345)).toBeLessThan(5);
+  expect(reach(100, 200)).toBeGreaterThan(6);
+});
+
+it.each([300, 540])(
+  'draws an island around a node and its log at y = %i without a knot, and inside the figure',
+  (y) => {
+    const node = { at: { x: 200, y }, radius: 46, holdings: { x: 350, y, width: 190, height: 60 } };
+    const {
+      hole,
+      fiber,
+      middle: around,
+    } = island(['A'], { ...partitionedFigure, places: new Map([['A', node]]) });
+    expect(outside(fiber)).toEqual([]);
+    expect(Math.min(...around.map((p) => distance(p, node.at)))).toBeGreaterThan(node.radius);
+    const sides = outlinesOf(hole).flatMap((ring) => ring.map((p, i) => [ring.at(i - 1)!, p] as const));
+    const knots = sides.filter(([a, b]) =>
+      sides.some(([p, q]) => sideOf(p, a, b) * sideOf(q, a, b) < 0 && sideOf(a, p, q) * sideOf(b, p, q) < 0),
+    );
+    expect(knots).toEqual([]);
+  },
+);

@@ -15,6 +15,8 @@ import {
   sideOf,
   smoothed,
 } from '../drawing/geometry.ts';
+import { clamp } from '../../ui/clamp.ts';
+import { lengthOf, poseAt } from '../drawing/path.ts';
 import { crosses } from '../arrows/on-path.ts';
 import type { Footprint } from '../arrows/placement.ts';
 import type { Size } from '../drawing/size.ts';
@@ -50,7 +52,13 @@ const HALF = 6;
 const STEP = 5;
 /** The share of that width which fits between the cards of a small figure. */
 const NARROW = 0.45;
-/** How far a partition line extends beyond the figure, in px. */
+/** The share with which a line still turns around the corners of a log. */
+const ISLAND = 0.65;
+/** How far the ragged edges reach from the middle, in px, and the least share of that to which they are squeezed. */
+const [REACH, THINNEST] = [15, 0.3];
+/** A line is drawn this far inside the figure, in px, and tapers over this many of its points. */
+const [INSET, TAPER] = [7, 9];
+/** How far the middle of a partition line extends beyond the figure, in px. */
 export const OVERSHOOT = 24;
 
 /** A number in [-1, 1] that depends on the seed only (xorshift on an FNV-like hash): the same partition line every time. */
@@ -70,21 +78,23 @@ function wander(seed: string, i: number): number {
   return swing * 4.5 + jitter(`${seed}.`, i) * 1.3;
 }
 
-/** Builds a partition line along these points, at this share of the usual width. */
-export function partitionLineAlong(
-  line: readonly Point[],
+/** Draws the edges of a curve. `shares` has the share of the usual width at each point, and nothing is drawn where that is negative. */
+function torn(
+  middle: readonly Point[],
   seed: string,
-  closed = false,
-  share = 1,
+  closed: boolean,
+  shares: readonly number[],
 ): PartitionLine {
-  const middle = smoothed(line, STEP, closed);
   const edge = (name: string, side: number, width: number, wild: number): Point[] =>
-    middle.map((p, i) => {
+    middle.flatMap((p, i) => {
+      if (shares[i]! < 0) return [];
       const before = middle[i - 1] ?? (closed ? middle[middle.length - 1] : undefined) ?? p;
       const after = middle[i + 1] ?? (closed ? middle[0] : undefined) ?? p;
       const way = direction(before, after);
       const off = side * (width + wild * Math.abs(jitter(seed + name, i)));
-      return moved(p, { x: -way.y, y: way.x }, share * (off + wander(seed, i)));
+      // The two ends of a ring must meet.
+      const swing = closed ? Math.min(1, i / 4, (middle.length - i) / 4) : 1;
+      return moved(p, { x: -way.y, y: way.x }, shares[i]! * (off + swing * wander(seed, i)));
     });
   const hole = [edge('l', 1, HALF, 1.2), edge('r', -1, HALF, 1.2)] as const;
   // Real torn paper shows more of its core on one edge.
@@ -93,6 +103,49 @@ export function partitionLineAlong(
     closed ? pathThrough(a, true) + pathThrough(b, true) : pathThrough([...a, ...[...b].reverse()], true);
   const round = closed ? [...middle, ...middle.slice(0, 1)] : middle;
   return { key: seed, hole: band(hole), fiber: band(fiber), middle: round };
+}
+
+/** Builds a partition line along these points, at this share of the usual width. */
+export function partitionLineAlong(
+  line: readonly Point[],
+  seed: string,
+  closed = false,
+  share = 1,
+): PartitionLine {
+  const middle = smoothed(line, STEP, closed);
+  return torn(
+    middle,
+    seed,
+    closed,
+    middle.map(() => share),
+  );
+}
+
+/** The same in a figure. It narrows between nodes that are close, and comes to a point before it would leave the figure. */
+export function partitionLineIn(
+  { width, height, places }: Size & Partial<Pick<PartitionedFigure, 'places'>>,
+  line: readonly Point[],
+  seed: string,
+  closed = false,
+  share = 1,
+): PartitionLine {
+  const middle = smoothed(line, STEP, closed);
+  const toEdge = ({ x, y }: Point): number => Math.min(x, y, width - x, height - y);
+  const toNodes = (p: Point): readonly number[] =>
+    [...(places?.values() ?? [])].map(({ at, radius, card }) =>
+      card
+        ? Math.max(Math.abs(p.x - at.x) - card.width / 2, Math.abs(p.y - at.y) - card.height / 2)
+        : distance(p, at) - radius,
+    );
+  const isInside = middle.map((p) => closed || toEdge(p) >= INSET);
+  // An end that is inside, such as where three lines meet, keeps its width.
+  const first = isInside[0] ? -Infinity : isInside.indexOf(true);
+  const last = isInside.at(-1) ? Infinity : isInside.lastIndexOf(true);
+  const shares = middle.map((p, i) => {
+    const room = Math.min(...toNodes(p), closed ? toEdge(p) : Infinity);
+    return Math.min(clamp(room / REACH, THINNEST, share), (i - first) / TAPER, (last - i) / TAPER);
+  });
+  return torn(middle, seed, closed, shares);
 }
 
 /** Adds points along a line. A curve through its corners alone would swing out before each, and into a card. */
@@ -148,7 +201,7 @@ export function partitionLinesBetween(
     const { lines, islands } = dividers(groups);
     return [
       ...lines.map((line, i) =>
-        partitionLineAlong(subdivided(line), `${seed}${i}`, false, layout.small ? NARROW : 1),
+        partitionLineIn(layout, subdivided(line), `${seed}${i}`, false, layout.small ? NARROW : 1),
       ),
       ...islands.map((group) => island(group, layout)),
     ];
@@ -167,7 +220,8 @@ export function partitionLinesBetween(
       const across = { x: -way.y, y: way.x };
       const ends = [moved(one, across, -1), moved(one, across, 1)] as const;
       return [
-        partitionLineAlong(
+        partitionLineIn(
+          layout,
           ends.map((end) => toTheEdge(one, end, width, height)),
           seed,
         ),
@@ -202,10 +256,11 @@ export function partitionLinesBetween(
       .filter(separates)
       .map((line) => ({ line, cost: faults(line) }))
       .sort((a, b) => a.cost - b.cost);
-    if (best) return [partitionLineAlong(best.line, seed)];
+    if (best) return [partitionLineIn(layout, best.line, seed)];
   } else if (borders.length === groups.length) {
     return borders.map((border, i) =>
-      partitionLineAlong(
+      partitionLineIn(
+        layout,
         [layout.center, border, toTheEdge(layout.center, border, width, height)],
         `${seed}${i}`,
       ),
@@ -226,18 +281,34 @@ export function island(group: readonly NodeId[], layout: PartitionedFigure): Par
       10,
     );
     const wider = card ? card.width / 2 - radius : 0;
-    const corners = holdings
-      ? [-0.5, 0.5].flatMap((i) =>
-          [-0.5, 0.5].map((j) => ({
-            x: holdings.x + i * holdings.width,
-            y: holdings.y + j * holdings.height,
-          })),
-        )
-      : [];
+    const corners = [holdings ?? [], card ? { ...at, ...card } : []]
+      .flat()
+      .flatMap((box) =>
+        [-0.5, 0.5].flatMap((i) =>
+          [-0.5, 0.5].map((j) => ({ x: box.x + i * box.width, y: box.y + j * box.height })),
+        ),
+      );
+    const content = [
+      ...corners,
+      ...[-1, 1].map((by) => ({ x: at.x + by * (radius + wider), y: at.y + by * radius })),
+    ];
+    // The line stays in the figure, unless the node or its log leaves it no room there.
+    const within = (p: Point, axis: 'x' | 'y', size: number): number =>
+      clamp(
+        p[axis],
+        Math.min(INSET, ...content.map((one) => one[axis] - HALF)),
+        Math.max(size - INSET, ...content.map((one) => one[axis] + HALF)),
+      );
     return [
       ...circle.map(({ x, y }) => ({ x: x + Math.sign(Math.round(x - at.x)) * wider, y })),
       ...corners.flatMap((corner) => circlePoints({ at: corner, radius: 2 * HALF }, 8)),
-    ];
+    ].map((p) => ({ x: within(p, 'x', layout.width), y: within(p, 'y', layout.height) }));
   });
-  return partitionLineAlong(convexHull(points), group.join(''), true);
+  // A curve through corners at uneven distances would make loops.
+  const hull = convexHull(points);
+  const outline = [...hull, hull[0]!];
+  const length = lengthOf(outline);
+  const count = Math.ceil(length / (2 * STEP));
+  const even = Array.from({ length: count }, (_, i) => poseAt(outline, (i * length) / count).at);
+  return partitionLineIn(layout, even, group.join(''), true, ISLAND);
 }

@@ -6,7 +6,7 @@ import {
   OVERSHOOT,
   type PartitionedFigure,
   type PartitionLine,
-  partitionLineAlong,
+  partitionLineIn,
   partitionLinesBetween,
 } from './partition-line.ts';
 
@@ -32,7 +32,8 @@ export function straightPartitionLine(
   const { normal, offset } = best!;
   const middle = moved({ x: width / 2, y: height / 2 }, normal, offset);
   const reach = Math.hypot(width, height) / 2 + OVERSHOOT;
-  return partitionLineAlong(
+  return partitionLineIn(
+    { width, height },
     [-reach, reach].map((by) => moved(middle, { x: -normal.y, y: normal.x }, by)),
     seed,
   );
