@@ -1,7 +1,7 @@
 /** A customer with a ticket and a status, or a member of the audience. */
 import type { ComponentProps, CSSProperties, ReactElement } from 'react';
 import type { Footprint } from '../../shared/arrows/placement.ts';
-import { Person } from './Person.tsx';
+import { Person, shirtOf } from './Person.tsx';
 import type { PersonShape } from './display.ts';
 
 interface Props {
@@ -30,7 +30,9 @@ export function Guest({ person, button }: Props): ReactElement {
     <>
       <button type="button" {...button} style={walkingTo(box)}>
         {art}
-        <b translate="no">{name}</b>
+        <b translate="no" style={{ background: shirtOf(look) }}>
+          {name}
+        </b>
       </button>
       {status && (
         <span className="ticket-office-status" style={{ left: box.x }} aria-hidden="true">

@@ -8,6 +8,8 @@ interface Props {
   readonly machine: MachineShape;
   readonly place: MachinePlace;
   readonly button: ComponentProps<'button'>;
+  /** A note takes the place of the smoke. */
+  readonly hasNote: boolean;
 }
 
 const FACES = {
@@ -19,13 +21,13 @@ const FACES = {
 /** A cabinet lower than this, in px, has no slot for tickets. */
 const SLOTTED = 100;
 
-export function Machine({ machine, place, button }: Props): ReactElement {
+export function Machine({ machine, place, button, hasNote }: Props): ReactElement {
   const { id, up, isPaused, leads, lines, rest } = machine;
   const state = isPaused ? 'paused' : up ? 'up' : 'down';
   return (
     <>
       <button type="button" {...button} style={footprintStyle(place.cabinet)}>
-        {!up && (
+        {!up && !hasNote && (
           <svg className="ticket-office-smoke" viewBox="0 0 60 30" aria-hidden="true">
             <circle cx="5" cy="27" r="3" />
             <circle cx="15" cy="21" r="5" />

@@ -31,6 +31,8 @@ const LOOKS: readonly Look[] = [
   { front: SHORT, hair: 'dark', skin: 3, shirt: 7 },
 ];
 
+export const shirtOf = (look: number): string => `var(--epoch-${LOOKS[look % LOOKS.length]!.shirt}-ink)`;
+
 const FACES: Readonly<Record<Mood, { readonly mouth: string; readonly brows: string }>> = {
   calm: { mouth: 'M-4-22h8', brows: 'M-11-42q4-2 7 0M11-42q-4-2-7 0' },
   happy: { mouth: 'M-6-24q6 6 12 0', brows: 'M-11-43q4-3 7-1M11-43q-4-3-7-1' },
@@ -53,19 +55,16 @@ export function Person({
   readonly up: boolean;
   readonly side: -1 | 0 | 1;
 }): ReactElement {
-  const { back, front, hair, skin, shirt } = LOOKS[look % LOOKS.length]!;
+  const { back, front, hair, skin } = LOOKS[look % LOOKS.length]!;
   const { mouth, brows } = FACES[mood];
-  const style = {
-    '--skin': `var(--face-skin-${skin})`,
-    '--shirt': `var(--epoch-${shirt}-ink)`,
-  } as CSSProperties;
+  const style = { '--skin': `var(--face-skin-${skin})`, '--shirt': shirtOf(look) } as CSSProperties;
   return (
     <svg className="ticket-office-art" viewBox={BOX} style={style} aria-hidden="true">
       {back !== undefined && <path className={`ticket-office-hair ticket-office-${hair}`} d={back} />}
       {side !== 0 && (
         <g transform={`scale(${side} 1)`}>
-          <path className="ticket-office-sleeve" d="M30 20C44 10 46-10 42-32" />
-          <circle className="ticket-office-skin" cx="42" cy="-36" r="6" />
+          <path className="ticket-office-sleeve" d="M28 14C40 0 38-34 31-62" />
+          <circle className="ticket-office-skin" cx="30" cy="-68" r="6" />
         </g>
       )}
       <path className="ticket-office-shirt" d="M-39 30C-39 2-25-7-9-9H9C25-7 39 2 39 30Z" />

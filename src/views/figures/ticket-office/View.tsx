@@ -117,6 +117,7 @@ export function TicketOfficeView(props: NetworkProps): ReactElement {
               <Machine
                 key={machine.id}
                 machine={machine}
+                hasNote={annotations.notes.some(({ node }) => node === machine.id)}
                 place={layout.machines.get(machine.id)!}
                 button={buttonOf('ticket-office-machine', machine.id, machine)}
               />

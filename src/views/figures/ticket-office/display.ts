@@ -143,10 +143,11 @@ function peopleIn(
   const above = ({ x, y }: Point): Footprint => ({ x, y: y - person / 2, width: person, height: person });
   const heldUp = ({ x, y }: Point, side: number): Footprint => {
     const [width, height] = [4.4 * fontSize, 1.6 * fontSize];
-    const reach = Math.max(0.42 * person, width * 0.3);
+    const reach = Math.max(0.3 * person, width * 0.3);
     return {
       x: clamp(x + side * reach, width / 2 + 2, layout.width - width / 2 - 2),
-      y: y - 0.3 * person - height / 2,
+      // Above all heads.
+      y: y - 0.5 * person - height / 2,
       width,
       height,
     };

@@ -28,6 +28,8 @@ export interface TicketOfficeLayout extends Size {
 }
 
 const [EDGE, GAP] = [8, 6];
+/** From a cabinet to the seat list beside it, which leaves room for a highlight. */
+const BESIDE = 10;
 /** The least width of a seat, and the least height of a figure with seats. */
 const SEATED = { width: 44, height: 250 };
 /** The height of a line of a seat list, in em. */
@@ -36,22 +38,24 @@ export const LINE = 1.4;
 function machinePlaces({ width, height }: Size, count: number, em: number): readonly MachinePlace[] {
   // The room above them is for notes and smoke.
   const top = height < SEATED.height ? GAP : 2 * em + GAP;
-  const edge = Math.max(EDGE, (width - 200) * 0.06);
   const listWidth = 5.2 * em;
   const isBeside = count <= 2 && width > 1.3 * height && width >= 28 * em;
+  // An upright figure is often one of two runs side by side, whose machines must not seem to be neighbors.
+  const edge = Math.max(EDGE, isBeside ? (width - 200) * 0.06 : Math.min(40, (width - 200) * 0.12));
   const tall = clamp(height * (isBeside ? 0.28 : 0.19), 4.2 * em, 170);
   const wide = Math.min(
     Math.max(5.6 * em, Math.min(tall * (isBeside ? 0.85 : 1.15), width * 0.24)),
     (width - 2 * edge) / count - GAP,
   );
-  const margin = edge + wide / 2 + (isBeside ? listWidth + GAP : 0);
+  const margin = edge + wide / 2 + (isBeside ? listWidth + BESIDE : 0);
   const listHeight = (height >= 32 * em ? 5 : 1) * LINE * em + GAP;
+  const below = height < SEATED.height ? 2 : GAP;
   return Array.from({ length: count }, (_, i) => {
     const x = count === 1 ? width / 2 : margin + (i * (width - 2 * margin)) / (count - 1);
     const cabinet = { x, y: top + tall / 2, width: wide, height: tall };
     const seatList = isBeside
-      ? { ...cabinet, x: x + (i === 0 ? -1 : 1) * ((wide + listWidth) / 2 + GAP), width: listWidth }
-      : { x, y: top + tall + 2 + listHeight / 2, width: wide, height: listHeight };
+      ? { ...cabinet, x: x + (i === 0 ? -1 : 1) * ((wide + listWidth) / 2 + BESIDE), width: listWidth }
+      : { x, y: top + tall + below + listHeight / 2, width: wide, height: listHeight };
     return { cabinet, seatList };
   });
 }

@@ -27,12 +27,15 @@ const [PIECES, SAG] = [12, 16];
 /** The distance between the messages of a link in em, and how many get that much. */
 const [LANE_PITCH, ROOMY_LANES] = [1.9, 3];
 
+/** How far the customers' lines fan out below a machine, in its widths. */
+const FAN = 1.45;
+
 /** The point of a machine's lower edge that faces `x`. */
-function outlet({ cabinet, seatList }: MachinePlace, x: number, clearance = CLEARANCE): Point {
+function outlet({ cabinet, seatList }: MachinePlace, x: number): Point {
   const reach = cabinet.width * 0.4;
   return {
     x: cabinet.x + clamp((x - cabinet.x) * 0.15, -reach, reach),
-    y: seatList.y + seatList.height / 2 + clearance,
+    y: seatList.y + seatList.height / 2 + CLEARANCE,
   };
 }
 
@@ -46,10 +49,15 @@ function lineBetween({ layout, people }: TicketOfficeDisplay, from: NodeId, to: 
       const { box, slip } = people.find(({ id }) => id === node)!;
       return { x: slip?.x ?? box.x, y: (slip ?? box).y - (slip ?? box).height / 2 - clearance };
     };
-    return [
-      a ? outlet(a, headOf(to).x, 2 * clearance) : headOf(from),
-      b ? outlet(b, headOf(from).x, 2 * clearance) : headOf(to),
-    ];
+    // A far customer's line is flat, so it starts well to the side, or it would cross that of a near one.
+    const below = ({ cabinet, seatList }: MachinePlace, { x }: Point): Point => {
+      const far = (x - cabinet.x) / layout.width;
+      return {
+        x: cabinet.x + FAN * cabinet.width * far * Math.abs(far),
+        y: seatList.y + seatList.height / 2 + 2 * clearance,
+      };
+    };
+    return [a ? below(a, headOf(to)) : headOf(from), b ? below(b, headOf(from)) : headOf(to)];
   }
   const ids = [...layout.machines.keys()];
   const steps = ids.indexOf(to) - ids.indexOf(from);

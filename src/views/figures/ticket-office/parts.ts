@@ -25,7 +25,7 @@ export function theaterParts(
     texts: [],
     movable: [
       ...(unequal ? [{ ...unequal, key: 'unequal' }] : []),
-      ...(isCut ? [{ ...HEAL, x: width / 2, y: height * 0.65 }] : []),
+      ...(isCut ? [{ ...HEAL, x: width / 2, y: height * (layout.seats.length > 0 ? 0.55 : 0.68) }] : []),
     ],
   };
 }
@@ -39,5 +39,7 @@ export function placedNodes({ layout, people }: TicketOfficeDisplay): PlacedNode
   const places = new Map(
     boxes.map(({ id, box }) => [id, { at: box, radius: Math.min(box.width, box.height) / 2 }]),
   );
-  return { width: layout.width, height: layout.height, places };
+  // A partition line ends above the seats and the floor.
+  const height = Math.min(layout.floor, ...layout.seats.map((seat) => seat.y - seat.height / 2));
+  return { width: layout.width, height, places };
 }

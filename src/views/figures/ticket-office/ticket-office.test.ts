@@ -6,18 +6,20 @@ import { tickets } from '../../../protocols/tickets/tickets.ts';
 import { defaultSubject } from '../../shared/subject/default-subject.ts';
 import { NO_MARKS } from '../../shared/subject/marks.ts';
 import { overlaps } from '../../shared/arrows/placement.ts';
+import { fractionUntil } from '../../shared/drawing/path.ts';
+import { placedNodes } from './parts.ts';
 import { ticketOfficeLayout } from './layout.ts';
 import { linksOf, messagesOf } from './links.ts';
 import { ticketOfficeDisplay } from './display.ts';
 
 const { viewModel } = tickets;
 
-function play(script: readonly string[], off?: string) {
+function play(script: readonly string[], off?: string, frame = { width: 900, height: 600 }) {
   const run = startRun(tickets, setupOf(tickets, { nodes: { client: 2, server: 2 } }));
   if (off !== undefined) act(run, { kind: 'switch', rule: off, on: false });
   playLines(run, script);
   const moment = latest(run);
-  const display = ticketOfficeDisplay(moment, tickets, { width: 900, height: 600 }, 12);
+  const display = ticketOfficeDisplay(moment, tickets, frame, 12);
   const subject = defaultSubject({ ...run, from: 0, to: moment.index });
   return {
     ...display,
@@ -49,6 +51,40 @@ describe('the theater', () => {
     expect(Math.abs(ana!.box.x - ben!.box.x)).toBeLessThan(100);
     expect(differ).toBe(true);
     expect(remark).toBe('Ana and Ben both have seat 12.');
+  });
+
+  describe.each([
+    { width: 870, height: 540 },
+    { width: 437, height: 530 },
+    { width: 390, height: 335 },
+  ])('in $width × $height', (frame) => {
+    it('holds tickets up clear of everybody, and of each other', () => {
+      const { people, layout } = play(both, 'KSW-TELL', frame);
+      const slips = people.flatMap(({ slip }) => slip ?? []);
+      expect(slips).toHaveLength(2);
+      const boxes = [...slips, ...people.map(({ box }) => box), ...layout.seats];
+      for (const slip of slips)
+        expect(boxes.filter((box) => box !== slip && overlaps(box, slip))).toEqual([]);
+    });
+
+    it('keeps the arrows of two customers at one machine from crossing', () => {
+      const script = ['Ana asks M1 for 12', 'settle', 'Ben asks M1 for 12', 'settle'];
+      const paths = play(script, 'KSW-TELL', frame).trails.map(({ path }) => path);
+      expect(paths).toHaveLength(4);
+      for (const [i, path] of paths.entries())
+        expect(fractionUntil(path, paths.slice(i + 1))).toBeUndefined();
+    });
+
+    it('ends a partition line above the seats', () => {
+      const display = play([], undefined, frame);
+      const { y, height } = display.layout.seats[0]!;
+      expect(placedNodes(display).height).toBeLessThanOrEqual(y - height / 2);
+    });
+  });
+
+  it('leaves room between the machines of two runs side by side', () => {
+    const { cabinet } = play([], undefined, { width: 437, height: 530 }).layout.machines.get('M1')!;
+    expect(cabinet.x - cabinet.width / 2).toBeGreaterThan(24);
   });
 
   it('seats only one customer when the machines coordinate', () => {
