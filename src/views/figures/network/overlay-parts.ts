@@ -29,7 +29,7 @@ export function namesInKey(loops: readonly LoopShape[]): readonly string[] {
 }
 
 function labelOf(loop: LoopShape, layout: NetworkLayout, { scale, smallest }: FontSizes): MovablePart {
-  const { key, written, wordsAt, says, isPaired } = loop;
+  const { key, written, wordsAt, says, isPaired, corners } = loop;
   const fontSize = written ? 13 * scale : layout.tight ? smallest : 14 * scale;
   const room =
     written && !isPaired
@@ -39,9 +39,11 @@ function labelOf(loop: LoopShape, layout: NetworkLayout, { scale, smallest }: Fo
     textWidth(line, 'sans-measured', fontSize),
   );
   const [width, height] = [Math.ceil(text.width + PADDING), Math.ceil(1.25 * fontSize * text.lines)];
+  const x = wordsAt.x + width * { start: 0.5, middle: 0, end: -0.5 }[written ?? 'middle'];
   return {
-    ...{ key, width, height },
-    x: wordsAt.x + width * { start: 0.5, middle: 0, end: -0.5 }[written ?? 'middle'],
+    ...{ key, width, height, x },
+    // Where arrows leave no room below a row, the label stays with its outline by going above it.
+    ...(corners && { elsewhere: [{ x, y: Math.min(...corners.map(({ y }) => y)) - height / 2 - LINE }] }),
     y: wordsAt.y + (written ? height / 2 : 0),
     isOptional: !isPaired,
     style: { fontSize },

@@ -23,3 +23,9 @@ it('keeps six messages and three processes apart on a projector', () => {
       expect(Math.abs(a.x - b.x) > 76 || Math.abs(a.y - b.y) > 34).toBe(true);
   }
 });
+
+it('keeps the highlights of the processes off the divider and the edges', () => {
+  const { people, person, fold } = valencyLayout({ width: 840, height: 620 }, 1, ['P1', 'P2', 'P3'], []);
+  for (const { x, y } of people.values())
+    expect(Math.min(x - fold[0].x, 840 - x, 620 - y) - person).toBeGreaterThan(14);
+});

@@ -25,6 +25,8 @@ const REACH = { trail: 48, note: 130 };
 /** From this size of the figure, the labels of trails and the notes are larger by `GROWTH`. */
 const ROOMY = { width: 520, height: 300 };
 const GROWTH = 2;
+/** A label with a name above it would hide all of a shorter trail. */
+const TITLED = 60;
 
 /**
  * Every wording appears once before any is repeated. What has no room is shortened, and then left out. `em` is the size
@@ -88,9 +90,10 @@ export function labelsOf(
       title &&
       labels.every((label) => label.title !== title) &&
       tokens.every(({ face }) => face.title?.text !== title);
+    const long = group.filter(({ path }) => lengthOf(path) >= TITLED);
     const shown = add([
       ...(isNew ? wordings.slice(0, 1) : []).flatMap((text) =>
-        [false, true].map((mayCover) => along(group, { ...text, title }, mayCover)),
+        [false, true].map((mayCover) => along(long, { ...text, title }, mayCover)),
       ),
       ...wordings.flatMap((text) => [
         along(group, text, false),

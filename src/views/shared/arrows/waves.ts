@@ -16,7 +16,10 @@ export const waveName = (viewModel: ViewModel, { body }: Message, { glyph }: Mes
 
 /** A mere reply needs no name, and neither does a message whose words already say what it is. */
 export const needsName = (name: string, { text }: Wording): boolean =>
-  name !== '' && !/reply$/i.test(name) && text !== name && !/\p{L}{4}/u.test(text);
+  name !== '' &&
+  !/reply$/i.test(name) &&
+  !` ${text} `.toLowerCase().includes(` ${name.toLowerCase()} `) &&
+  !/\p{L}{4}/u.test(text);
 
 /**
  * Whether a message bears the name of its kind while it moves. Of a broadcast, that is the one which stays longest, unless

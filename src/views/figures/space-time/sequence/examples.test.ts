@@ -464,5 +464,7 @@ it('draws the value with which each process enters each round, in a column, and 
   ]);
   const starts = display.bands.filter(({ title }) => title.startsWith('round')).map(({ x }) => [x, x, x]);
   expect([1, 2].map((round) => inRound(round).map(({ x }) => x))).toEqual(starts);
+  // The first discs, which are 1.65 em wide, lie wholly right of the nodes.
+  expect(inRound(1)[0]!.x).toBeGreaterThan(0.825 * display.frame.fontSize + 2);
   expect(describeSequence(display)[2]).toMatch(/^round 2: reports: P1 starts with 1; P2 starts with 0;/);
 });

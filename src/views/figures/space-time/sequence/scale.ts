@@ -38,6 +38,10 @@ const FOLD = 0.3;
 /** The room before the first boundary and after the last, in px. */
 export const MARGIN = 10;
 
+/** A preference is a disc on its boundary, so the first one needs more room. */
+const leftMargin = ({ preferences }: Traces['present'], { fontSize }: SequenceFrame): number =>
+  preferences.length > 0 ? MARGIN + fontSize / 2 : MARGIN;
+
 const weightOf = ({ kind }: GridBand): number => (kind === 'fault' ? FAULT : 1);
 const sum = (bands: readonly GridBand[]): number => bands.reduce((all, band) => all + weightOf(band), 0);
 
@@ -51,10 +55,11 @@ function firstFitting(bands: readonly GridBand[], room: number): number {
 function windowOf(
   { present, whole }: Traces,
   step: MomentSpan | undefined,
-  { left, right, fontSize }: SequenceFrame,
+  frame: SequenceFrame,
   named: ReadonlySet<number>,
 ): { readonly first: number; readonly unit: number } {
-  const width = Math.max(1, right - left - 2 * MARGIN);
+  const { left, right, fontSize } = frame;
+  const width = Math.max(1, right - left - leftMargin(present, frame) - MARGIN);
   const roomAt = (unit: number): number => Math.max(2, width / unit - SLOTS);
   const fewest = Math.min(ROUND, roomAt(TIGHTEST * fontSize));
   const now = present.grid.bands;
@@ -109,7 +114,7 @@ export function sequenceScale(
   const bands: PlacedBand[] = [];
   const boundaries: number[] = [];
   const folded = new Set<number>();
-  let x = MARGIN;
+  let x = leftMargin(traces.present, frame);
   for (const band of grid.bands.slice(first)) {
     const width = weightOf(band) * unit;
     const fold = band.shownFrom > band.first ? FOLD * unit : 0;
