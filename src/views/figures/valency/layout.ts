@@ -28,7 +28,7 @@ const STACKED = 36;
 /** From a path to its message, so that a message and its label clear the one that goes the other way. */
 const ASIDE = 23;
 
-/** Beside a process or a corner: its highlight, and a margin. */
+/** Beside a process: its highlight, and a margin. */
 const HALO = 16;
 
 /** Half the width that a corner's valency needs, as in view.css. */
@@ -60,7 +60,7 @@ export function valencyLayout(
   const person = clamp(Math.min((area.right - area.left) / 7.4, (area.bottom - area.top) / 5), 24, 44);
   const isRoomy = person >= 34;
   const cube = abreast
-    ? { left: 14, right: width * 0.505 - HALO, top: head, bottom: low }
+    ? { left: 14, right: width * 0.49, top: head, bottom: low }
     : { left: 10, right: width - 10, top: head, bottom: divide };
   const [wide, tall] = [cube.right - cube.left, cube.bottom - cube.top];
   const corner = clamp(Math.min(wide / 11, tall / 7.4), 15, 33);
