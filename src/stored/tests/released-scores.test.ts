@@ -206,38 +206,42 @@ describe.each(EARLIER_RELEASES.filter(({ release }) => WITH_LECTURES.includes(re
       );
     }
 
-    it('on a lecturer’s selection, before and after an update is accepted', { tags: ['slow'] }, async () => {
-      const demos = (await releasedOutlines('demo', release)).map(({ id }) => quizOf(release, [id], 'demo'));
-      for (const quiz of [
-        ...demos,
-        ...lessons.map((lesson) =>
-          quizOf(
-            release,
-            steps.filter((id) => id.startsWith(`${lesson}/`)),
-          ),
-        ),
-      ]) {
-        const [asked, page, updated] = [
-          await askedIn(quiz),
-          await exported(quiz),
-          await exported(await accepted(quiz)),
-        ];
-        await expectKept(page, release, asked);
-        await expectKept(updated, release, asked, 'quiz', [1]);
-        // Begun in this release, which records the steps.
-        const lms = lmsWith('');
-        await scoreOf(lms.open(page));
-        const session = await finished(lms.open(updated));
-        session.close();
-        expect
-          .soft(
-            rowsOf(session)
-              .map((one) => [one.name, one.score])
-              .sort(),
-          )
-          .toEqual(asked.map(([one]) => [one, 1]).sort());
-      }
-    });
+    // Each lesson is a test of its own, so that none grows with the course.
+    it.each(['the demonstrations', ...lessons])(
+      'on a lecturer’s selection from %s, before and after an update is accepted',
+      { tags: ['slow'] },
+      async (source) => {
+        const quizzes = lessons.includes(source)
+          ? [
+              quizOf(
+                release,
+                steps.filter((id) => id.startsWith(`${source}/`)),
+              ),
+            ]
+          : (await releasedOutlines('demo', release)).map(({ id }) => quizOf(release, [id], 'demo'));
+        for (const quiz of quizzes) {
+          const [asked, page, updated] = [
+            await askedIn(quiz),
+            await exported(quiz),
+            await exported(await accepted(quiz)),
+          ];
+          await expectKept(page, release, asked);
+          await expectKept(updated, release, asked, 'quiz', [1]);
+          // Begun in this release, which records the steps.
+          const lms = lmsWith('');
+          await scoreOf(lms.open(page));
+          const session = await finished(lms.open(updated));
+          session.close();
+          expect
+            .soft(
+              rowsOf(session)
+                .map((one) => [one.name, one.score])
+                .sort(),
+            )
+            .toEqual(asked.map(([one]) => [one, 1]).sort());
+        }
+      },
+    );
 
     it(
       'on each ready-made lecture, on its file and on a copy',
