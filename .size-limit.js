@@ -20,14 +20,15 @@ function readManifest() {
 const manifest = readManifest();
 const preloading = readdirSync('dist/assets').filter((file) => file.startsWith('preload-'));
 
-/** The figures with which a lesson may begin: the scenery that a protocol or its folder declares, or else the ring or the logs. @param {string} played its manifest key */
+/** The figures with which a lesson may begin: the scenery that a protocol or its folder declares, or else the ring, and the logs or the ballot board. @param {string} played its manifest key */
 function figuresOf(played) {
   const folder = dirname(played);
   const others = readdirSync(folder).map((file) => `${folder}/${file}`);
-  const figure = [played, ...others.filter((file) => file.endsWith('.ts') && !manifest[file])]
-    .map((file) => /\bscenery: '([\w-]+)'/.exec(readFileSync(file, 'utf8'))?.[1])
-    .find(Boolean);
-  return figure ? [figure] : ['ring', 'logs'];
+  const source = [played, ...others.filter((file) => /(?<!\.test)\.ts$/.test(file) && !manifest[file])]
+    .map((file) => readFileSync(file, 'utf8'))
+    .join('');
+  const scenery = /\bscenery: '([\w-]+)'/.exec(source)?.[1];
+  return scenery ? [scenery] : ['ring', /\bboardNodes\b/.test(source) ? 'network/board' : 'logs'];
 }
 
 /** @param {string} played the protocol's manifest key @param {string} figure a scenery, or the name of a chunk */

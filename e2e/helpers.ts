@@ -99,7 +99,7 @@ export async function openRules(page: Page): Promise<void> {
 }
 
 /** Chooses the main picture. */
-export const showPicture = (page: Page, name: 'Network' | 'Sequence' | 'Logs'): Promise<void> =>
+export const showPicture = (page: Page, name: 'Network' | 'Sequence' | 'Logs' | 'Ballots'): Promise<void> =>
   page.getByRole('group', { name: 'Picture' }).getByRole('button', { name }).click();
 
 /** Chooses the supporting picture of the lab's figure. */

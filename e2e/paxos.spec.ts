@@ -1,4 +1,4 @@
-/** Paxos and Multi-Paxos in the lab. */
+/** Paxos on the ballot board. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { packLesson } from '../src/playback/links/short-link.ts';
 import {
@@ -11,14 +11,12 @@ import {
   openLesson,
   pause,
   pressUntil,
-  showPanel,
   test,
 } from './helpers.ts';
 
-const ledger = (page: Page): Locator => page.getByRole('table', { name: /in each ballot/ });
+const board = (page: Page): Locator => page.locator('.network-board');
 
-/** Steps until the ballot table shows a chosen value. */
-const untilChosen = (page: Page) => pressUntil(page, ']', 'table', 'chosen: 2 of 3');
+const untilChosen = (page: Page) => pressUntil(page, ']', '.ballots', '2 of 3: chosen');
 
 async function ask(page: Page, id: string, wish: string): Promise<void> {
   const menu = await fullMenuOf(page, id);
@@ -30,20 +28,18 @@ async function ask(page: Page, id: string, wish: string): Promise<void> {
 test('one of two proposals is chosen before any node knows, and all learn it @ci', async ({ open: page }) => {
   const mistakes = mistakesOf(page);
   await openLab(page, 'paxos/three?do=0.0.command.P1.cat');
-  await showPanel(page, 'ledger');
   await ask(page, 'P2', 'dog');
   await expect(node(page, 'P2')).toHaveAccessibleName(/preparing/);
   await untilChosen(page);
   await expect(node(page, 'L1')).toHaveAccessibleName(/knows nothing|no quorum/);
   await pressUntil(page, ']', '[data-node="L1"]', /knows (cat|dog)/);
   const [, chosen] = /knows (cat|dog)/.exec((await node(page, 'L1').getAttribute('aria-label'))!)!;
-  await expect(ledger(page)).toContainText(chosen!);
+  await expect(page.locator('.ballot[data-outcome] .ballot-vote .value-cell').first()).toHaveText(chosen!);
   expect(mistakes).toEqual([]);
 });
 
 test('a proposer retries after a message is dropped', async ({ open: page }) => {
   await openLab(page, 'paxos/three?do=0.0.command.P1.cat');
-  await showPanel(page, 'ledger');
   for (const to of ['A1', 'A2', 'A3']) {
     await messages(page)
       .and(page.getByRole('button', { name: new RegExp(`P1 to ${to}`) }))
@@ -70,7 +66,7 @@ test('a what-if applies to both runs of a lesson, and R restores both', async ({
   await expect.poll(names).toEqual(script);
 });
 
-/** A lesson whose first stop leaves more than 60 ballots in the ledger. */
+/** A lesson whose first stop leaves more than 60 ballots. */
 const LIVELOCK = `---
 protocol: paxos
 cluster:
@@ -80,7 +76,7 @@ cluster:
   timers: run
 ---
 
-## Livelock {#livelock show=network,ledger}
+## Livelock {#livelock}
 
 => propose cat by P1
 => wait 15ms
@@ -101,28 +97,64 @@ async function openLivelock(page: Page): Promise<void> {
   await arrive(page, packLesson('#/lesson/own', LIVELOCK));
 }
 
-test('a scrolled ledger returns to the ballot that the next stop is about', async ({ page }) => {
-  await openLivelock(page);
-  const rows = ledger(page).first().locator('.ledger-row');
-  await rows.last().scrollIntoViewIfNeeded();
-  await expect(rows.first()).not.toBeInViewport();
-  await page.keyboard.press('End');
-  await expect(rows.first()).toBeInViewport({ ratio: 0.9 });
-});
-
-test('a long ledger scrolls within its panel on a phone', async ({ page }) => {
+test('a long duel fits the board on a phone', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openLivelock(page);
-  const panel = page.getByRole('group', { name: 'Ballots, newest first' }).first();
-  await expect(panel.locator('.ledger-row').nth(60)).toBeAttached();
-  expect((await panel.boundingBox())!.height).toBeLessThan(400);
+  const open = page.locator('.ballot[data-kind=open]');
+  await expect(open).toContainText(/Ballot [6-9]\d/);
+  const { x, width } = (await open.boundingBox())!;
+  expect(x + width).toBeLessThanOrEqual(390);
 });
 
-test('a ballot chosen against a promise is marked as a violation in the ledger', async ({ open: page }) => {
+test('a ballot chosen against a promise is outlined as a violation', async ({ open: page }) => {
   await openLesson(page, 'paxos-remember/word?stop=deliver-accept');
-  const row = ledger(page)
-    .last()
-    .getByRole('row', { name: /chosen: 2 of 3/ });
-  await expect(row).toContainText('✕ chosen');
-  await expect(row.getByRole('rowheader')).toHaveAccessibleName(/violates a property/);
+  await expect(board(page).last().locator('.ballot[data-outcome=violation]')).toHaveCount(1);
+});
+
+const middleOf = async (page: Page, id: string): Promise<{ x: number; y: number }> => {
+  const { x, y, width, height } = (await node(page, id).boundingBox())!;
+  return { x: x + width / 2, y: y + height / 2 };
+};
+
+async function drag(page: Page, from: { x: number; y: number }, to: typeof from): Promise<void> {
+  await page.mouse.move(from.x, from.y);
+  await page.mouse.down();
+  await page.mouse.move(to.x, to.y, { steps: 8 });
+  await page.mouse.up();
+}
+
+for (const [width, height] of [
+  [1366, 650],
+  [390, 664],
+] as const)
+  test(`a press below a proposer, in an acceptor's row, cuts their link at ${width} px`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    await openLab(page, 'paxos/three');
+    await page.mouse.click((await middleOf(page, 'P2')).x, (await middleOf(page, 'A3')).y);
+    await page.getByRole('button', { name: 'Cut both ways' }).click();
+    await expect(board(page).locator('.link-cut')).toHaveAttribute('data-link', 'P2 A3');
+    await expect(board(page).locator('[data-cut=both]')).toHaveCount(1);
+  });
+
+test('a line between two rows partitions the board, and a proposer can be dragged to the other side', async ({
+  page,
+}) => {
+  await openLab(page, 'paxos/three');
+  const [first, second, proposer] = await Promise.all(['A1', 'A2', 'P2'].map((id) => middleOf(page, id)));
+  const y = (first!.y + second!.y) / 2;
+  await drag(page, { x: proposer!.x + 40, y }, { x: first!.x + 200, y });
+  const partition = board(page).getByRole('img', { name: /A partition separates/ });
+  await expect(partition).toHaveAccessibleName('A partition separates A1, L1, P1, P2 from A2, A3');
+  await drag(page, proposer!, { x: proposer!.x, y: second!.y });
+  await expect(partition).toHaveAccessibleName('A partition separates A1, L1, P1 from A2, A3, P2');
+});
+
+test('a line between two stems cuts off the nodes before it', async ({ page }) => {
+  await openLab(page, 'paxos/three');
+  const [first, second, acceptor] = await Promise.all(['P1', 'P2', 'A3'].map((id) => middleOf(page, id)));
+  const x = (first!.x + second!.x) / 2;
+  await drag(page, { x, y: first!.y + 60 }, { x, y: acceptor!.y });
+  await expect(
+    board(page).getByRole('img', { name: 'A partition separates A1, A2, A3, P2 from L1, P1' }),
+  ).toBeAttached();
 });

@@ -301,15 +301,6 @@ export async function walk([width, height, andFullText, moves = 0, challenges = 
     const firsts = [...document.querySelectorAll('.figures-both .logs .log-index:first-child')];
     if (new Set(firsts.map(({ textContent }) => textContent)).size > 1)
       yield 'the two logs start at different indexes';
-    // Lessons refer only to the four newest ballots, which is all that the projector shows.
-    for (const row of document.querySelectorAll<HTMLElement>('.ledger-row:nth-child(-n + 4)')) {
-      const { top, bottom } = row.getBoundingClientRect();
-      const frames = ['.panel-frame', '.figure-panels'].map((name) =>
-        row.closest(name)!.getBoundingClientRect(),
-      );
-      if (frames.some((box) => top < box.top || bottom > box.bottom + 2))
-        yield `ballot ${row.dataset.ballot} is scrolled out of view`;
-    }
     for (const frame of document.querySelectorAll('.received .panel-frame'))
       if (frame.scrollWidth > frame.clientWidth + 2)
         yield 'a column of received values is scrolled out of view';

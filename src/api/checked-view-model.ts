@@ -104,6 +104,7 @@ const MEMBERS = {
     'machine',
     'sessions',
     'ledger',
+    'boardNodes',
     'quorumProgress',
     'membership',
     'electable',

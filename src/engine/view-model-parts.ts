@@ -10,6 +10,10 @@ export const hasQuery = (viewModel: ViewModel, query: keyof ViewModel): boolean 
 export const drawsLogs = (viewModel: ViewModel, world: World): boolean =>
   world.nodes.some((node) => viewModel.log(node) !== undefined);
 
+/** Whether the ballots make a picture of the whole system. */
+export const drawsBoard = (viewModel: ViewModel, world: World): boolean =>
+  viewModel.ledger !== undefined && Boolean(viewModel.boardNodes?.(world).length);
+
 /** Whether a protocol has a panel, by the panel’s id. Every protocol has those that are not listed. */
 export const HAS_PANEL = {
   certificates: ({ phases }) => phases?.some(({ perSequenceNumber }) => perSequenceNumber) === true,

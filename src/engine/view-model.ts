@@ -1,7 +1,7 @@
 /** The view model that a protocol provides. Views never branch on the protocol; they query its view model. */
 import type { RunEvent } from './event.ts';
 import type { KeyEvent } from './key-event.ts';
-import type { Ledger, QuorumProgress } from './view-model/ballots.ts';
+import type { BoardNode, Ledger, QuorumProgress } from './view-model/ballots.ts';
 import type {
   ClientSession,
   Decided,
@@ -66,8 +66,10 @@ export interface ViewModel {
   keyEventText?(key: KeyEvent, event: RunEvent, is: unknown, was: unknown): string | undefined;
   /** Arranges all nodes in rows, from the top. By default the main kind forms a ring. */
   rows?(world: World): readonly (readonly NodeId[])[] | undefined;
-  /** The table of ballots, if any. With `viewer`, it is limited to what that node can know. */
+  /** The ballots, if any. With `viewer`, it is limited to what that node can know. */
   ledger?(world: World, history: unknown, viewer?: NodeId): Ledger | undefined;
+  /** The nodes that are not acceptors, from the left. If there are any, the ballot board is the usual picture. */
+  boardNodes?(world: World): readonly BoardNode[];
   /** The responses that each node has counted, in cluster order. */
   quorumProgress?(world: World): readonly QuorumProgress[];
   /** The client sessions in the node's state machine. */

@@ -1,6 +1,5 @@
 /** The figures of the Paxos, foundations and generals lessons show what their text says. */
 import { expect, it } from 'vitest';
-import { ledgerDisplay } from '../../src/views/panels/ledger/display.ts';
 import { quorumsAt } from '../../src/views/shared/subject/quorums-at.ts';
 import { parsed, play } from '../release/test-support.ts';
 import { readStops } from './lesson-stops.ts';
@@ -14,13 +13,14 @@ function stops(path: string, side: 'player' | 'beside' = 'player') {
     const { protocol } = player;
     const { viewModel } = protocol;
     const moment = player.moment();
-    const { world } = moment;
+    const { world, history } = moment;
+    const ledger = viewModel.ledger?.(world, history);
     return {
       step,
       tones: quorumsAt(viewModel, player.run().branch, moment.index).map(({ tone = 'ok' }) => tone),
       outlines: quorumsAt(viewModel, player.run().branch, moment.index),
-      ledger: ledgerDisplay(moment, undefined, viewModel, undefined),
-      rows: ledgerDisplay(moment, undefined, viewModel, undefined)?.rows ?? [],
+      ledger,
+      rows: (ledger?.rows ?? []).map((row) => ({ ...row, violates: row.violates === true })),
       glyphs: world.inFlight.map((message) => viewModel.messageDisplay(message, world).glyph),
       routes: world.inFlight.map(({ from, to }) => `${from} ${to}`),
     };
@@ -74,8 +74,8 @@ it('names only the acceptor that forgot its promise in a crash', () => {
   const lessonPlayer = play(parsed(FORGOTTEN_PROMISE));
   lessonPlayer.go(0, false);
   const { player } = lessonPlayer;
-  const ledger = ledgerDisplay(player.moment(), undefined, player.protocol.viewModel, undefined);
-  expect(ledger?.rows.map((row) => row.violates)).toEqual([false, true]);
+  const ledger = player.protocol.viewModel.ledger!(player.moment().world, player.moment().history);
+  expect(ledger?.rows.map((row) => row.violates)).toEqual([undefined, true]);
   expect(ledger?.says).toBe('cat is chosen in ballot 1, but A1 accepted it after promising 2.');
 });
 
@@ -88,7 +88,7 @@ it.each(lessonsOnFile().flatMap(({ id }) => (id.startsWith('paxos-') ? [id] : []
       expect(drawn.length, step.id).toBe(rows.some(({ chosen }) => chosen) ? 1 : 0);
       for (const { says, tone } of drawn)
         expect(
-          rows.find(({ number }) => new RegExp(`ballot ${number}:`).test(says)),
+          rows.find(({ epoch }) => new RegExp(`ballot ${epoch.number}:`).test(says)),
           step.id,
         ).toMatchObject({ chosen: true, violates: tone === 'bad' });
     }
@@ -101,15 +101,27 @@ it('keeps the outline of a chosen value that an acceptor has overwritten', () =>
   ]);
 });
 
-it('does not mention phases in the ledger while Paxos is being derived', () => {
-  for (const { ledger } of stops('paxos-one-acceptor')) expect(JSON.stringify(ledger)).not.toMatch(/phase/i);
+it('has no first phase while Paxos is being derived', () => {
+  for (const { step, ledger } of stops('paxos-one-acceptor').filter((stop) => stop.step.id !== 'ask')) {
+    expect(ledger!.phases, step.id).toHaveLength(1);
+    expect(ledger!.quorums + ledger!.says).not.toMatch(/phase/i);
+  }
 });
 
-it('shows the reported values in the narrowest cells of the ledger', () => {
-  const glyphs = (step: string) =>
-    last(`paxos-already-chosen/${step}`).rows[0]!.cells.map(({ glyph }) => glyph);
-  expect(glyphs('reports')).toEqual(['↑owl', '', '', '↑fox', '↑owl']);
-  expect(glyphs('witness')).toEqual(['', 'prom', 'prom', '', '↑fox']);
+it('gives each use of a ballot number a column of its own', () => {
+  const { rows } = stops('paxos-duel/unique')[1]!;
+  expect(
+    rows.map(({ epoch, by, proposal, chosen, violates }) => [
+      epoch.number,
+      by,
+      proposal?.value,
+      chosen,
+      violates,
+    ]),
+  ).toEqual([
+    [1, 'P2', 'dog', true, true],
+    [1, 'P1', 'cat', true, false],
+  ]);
 });
 
 it('shows the value that FloodSet relays', () => {

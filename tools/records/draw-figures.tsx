@@ -10,10 +10,13 @@ import { stopId } from '../course/stop-id.ts';
 import type { DrawnFigure } from './figure-record.ts';
 import { shortHash } from './hash.ts';
 import { completeMarkup } from './markup.ts';
+import { usualPicture } from '../../src/course/lesson/picture.ts';
 import type { PlayedScript } from '../../src/app/stop/still-views.ts';
 
 function kindOf({ pictures }: FigurePictures, markup: string): string {
-  const { focus = 'network', marks, run } = pictures[0]!.view;
+  const { marks, run, index } = pictures[0]!.view;
+  const { focus = usualPicture(run.protocol.viewModel, run.branch.moments[index]!.world) } =
+    pictures[0]!.view;
   const main =
     focus === 'argument'
       ? marks?.argument?.kind

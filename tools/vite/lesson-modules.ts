@@ -1,4 +1,5 @@
 /** Generates the modules that lessons.ts serves: each lesson as JSON, and the reference. */
+import { systemPicture } from '../../src/course/lesson/picture.ts';
 import { readFileSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import { basename, join } from '../../src/node/files/paths.ts';
@@ -69,8 +70,7 @@ export function lessonModule(file: string): Generated {
   const compiled = compile(lessonText(file), topicOf(file));
   if ('problems' in compiled) return { file, problems: compiled.problems };
   const { lesson } = compiled;
-  const picture =
-    protocols[lesson.protocol]!.viewModel.scenery ?? (lesson.steps[0]?.focus === 'logs' ? 'logs' : 'network');
+  const picture = systemPicture(protocols[lesson.protocol]!.viewModel, lesson.steps[0]?.focus);
   return {
     code: `export const lesson = ${JSON.stringify(lesson)}, picture = "${picture}";`,
   };

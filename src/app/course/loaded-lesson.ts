@@ -21,11 +21,11 @@ export const loadForLesson = async (id: string): Promise<Protocol | undefined> =
   withFigure(await bareProtocol(id));
 
 export const loadForHome = async (id: string): Promise<Protocol | undefined> =>
-  withFigure(await bareProtocol(id), 'logs');
+  withFigure(await bareProtocol(id), { focus: 'logs' });
 
 /** Loads the protocols of the main run and the second run, and the picture with which the lesson begins. */
 export async function withRuns(lesson: Lesson): Promise<LoadedLesson | undefined> {
-  const first = lesson.steps[0]?.focus ?? 'network';
+  const first = { focus: lesson.steps[0]?.focus };
   const ids = [lesson.protocol, ...(lesson.beside ? [lesson.beside.protocol] : [])];
   const [protocol, second] = await Promise.all(
     ids.map(async (id) => withFigure(await bareProtocol(id), first)),

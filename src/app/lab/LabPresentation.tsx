@@ -1,5 +1,6 @@
 /** The lab on a projector: one large picture under the latest event. */
 import { type CSSProperties, type ReactElement, type ReactNode, useEffect, useRef } from 'react';
+import { usualPicture } from '../../course/lesson/picture.ts';
 import type { Player } from '../../playback/player/player.ts';
 import { OverlayScale } from '../../views/ui/TopLayer.tsx';
 import { useSize } from '../../views/shared/drawing/size.ts';
@@ -42,7 +43,9 @@ export function LabPresentation({
   const { view, selection } = figure;
   const { player } = view;
   const choice = usePictureChoice(
-    useFeaturedSpan(player)?.span.picture ?? view.focus,
+    useFeaturedSpan(player)?.span.picture ??
+      view.focus ??
+      usualPicture(player.protocol.viewModel, player.moment().world),
     '',
     undefined,
     figure.onChoose,

@@ -1,7 +1,7 @@
 /** Builds a lab from its route. */
 import { HAS_PANEL } from '../../engine/view-model-parts.ts';
 import type { Replay } from '../../simulator/drivers/replay.ts';
-import type { Picture } from '../../course/lesson/picture.ts';
+import { type Picture, usualPicture } from '../../course/lesson/picture.ts';
 import { cutBetween, groupsOfRing } from '../../views/shared/partition/cuts.ts';
 import type { Protocol, Scenario } from '../../engine/protocol.ts';
 import type { NodeId, Options, World } from '../../engine/world.ts';
@@ -82,7 +82,9 @@ export function firstPicture(lab: Lab): Picture {
   const isPartitioned = groupsOfRing(world, ids).every((group) =>
     group.every((a) => group.every((b) => a === b || cutBetween(world, a, b) === 'none')),
   );
-  return lab.protocol.viewModel.isAboutLogs && isPartitioned ? 'logs' : 'network';
+  return lab.protocol.viewModel.isAboutLogs && isPartitioned
+    ? 'logs'
+    : usualPicture(lab.protocol.viewModel, world);
 }
 
 /** Whether the servers' entries, the generals' tallies or the acceptors' cards tell its story, so that a table would begin empty. A run that starts from given logs is about comparing them whole. */

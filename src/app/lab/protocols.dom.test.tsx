@@ -73,22 +73,23 @@ describe('Raft', () => {
 
 describe('Paxos', () => {
   it('hides from a node’s viewpoint what it cannot know', async () => {
-    const ledger = 'table:has(.ledger-row)';
-    await openLab('paxos/9001');
-    await choose('Panel', 'Ledger');
-    expect(text(ledger)).toContain('chosen: 3 of 5');
+    await openLab('paxos/9001?picture=network');
+    await choose('Panel', 'Ballots');
+    expect(texts('.ballot-foot')).toEqual(['3 of 5: chosen']);
     await fill(/as known by/, 'A1');
-    expect(text(ledger)).toContain('cat');
-    expect(text(ledger)).not.toContain('chosen: 3 of 5');
+    expect(texts('.ballot-vote')).toEqual(['cat']);
+    expect(all('.ballot[data-outcome]')).toEqual([]);
     await fill(/as known by/, 'L1');
-    expect(all(ledger)).toEqual([]);
+    expect(texts('.ballot-title')).toEqual(['No ballot yet']);
   });
 
   it('explains why a proposer adopts an accepted value', async () => {
     await openLab('paxos/9001');
     await stepUntil(() => `${labelOf('P2')} ${textOf(node('P2'))}`.includes('cat: 0 of 5'));
-    await choose('Panel', 'Quorum progress');
-    expect(text('.quorum-progress')).toMatch(/P2 Wants dog, ballot 9002.*A3 cat @ 9001/);
+    expect(texts('.ballot-proposal').map((words) => words.replaceAll(' ', ''))).toEqual([
+      'itsowncat',
+      'adoptscat',
+    ]);
     await stepUntil(() => labelOf('L1').includes('knows cat'));
   });
 

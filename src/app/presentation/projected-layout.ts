@@ -2,7 +2,7 @@
 import type { Step } from '../../course/lesson/lesson.ts';
 import type { LessonPlayer } from '../../playback/player/lesson-player.ts';
 import { shownBeside } from '../../playback/player/shown-beside.ts';
-import type { StopView } from '../../playback/player/stop-view.ts';
+import type { LiveStopView } from '../stop/live-stop-view.ts';
 import type { PresentationState } from './presentation.ts';
 import { projectedPicture } from './projected-picture.ts';
 
@@ -24,7 +24,7 @@ const hasTallText = ({ blocks }: Step): boolean =>
 
 export function layoutOf(
   lessonPlayer: LessonPlayer,
-  view: StopView,
+  view: LiveStopView,
   { showsText, picture }: Pick<PresentationState, 'showsText' | 'picture'>,
 ): 'bands' | 'columns' {
   const { step } = view;

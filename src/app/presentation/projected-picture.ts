@@ -1,16 +1,17 @@
 /** The presenter's choice of the main picture, which both windows share. */
-import type { Picture } from '../../course/lesson/picture.ts';
+import { type Picture, usualPicture } from '../../course/lesson/picture.ts';
 import type { LessonPlayer } from '../../playback/player/lesson-player.ts';
-import type { StopView } from '../../playback/player/stop-view.ts';
 import { picturesOffered } from '../workbench/panel-choice.ts';
 import type { PresentationState, PresentationStore } from './presentation.ts';
-import { liveStopView } from '../stop/live-stop-view.ts';
+import { type LiveStopView, liveStopView } from '../stop/live-stop-view.ts';
 
 /** A choice lasts for the step, or until the lesson asks for another picture. */
-const scopeOf = ({ step, focus }: StopView): string => `${focus} ${step.id}`.slice(0, 200);
+const scopeOf = ({ step, focus }: LiveStopView): string => `${focus} ${step.id}`.slice(0, 200);
 
-export const projectedPicture = (view: StopView, chosen: PresentationState['picture']): Picture =>
-  chosen?.scope === scopeOf(view) ? chosen.id : (view.focus ?? 'network');
+export const projectedPicture = (view: LiveStopView, chosen: PresentationState['picture']): Picture =>
+  chosen?.scope === scopeOf(view)
+    ? chosen.id
+    : (view.focus ?? usualPicture(view.player.protocol.viewModel, view.player.moment().world));
 
 export function showNextPicture(lessonPlayer: LessonPlayer, presentation: PresentationStore): void {
   const view = liveStopView(lessonPlayer);

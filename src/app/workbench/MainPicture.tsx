@@ -1,8 +1,8 @@
-/** Draws a player's moment as the network, the logs, the sequence diagram or a table, and hands the reader's input to that player. */
+/** Draws a player's moment as the network, the logs, the ballot board, the sequence diagram or a table, and hands the reader's input to that player. */
 import { type CSSProperties, type ReactElement, type ReactNode, use, useMemo, useRef } from 'react';
 import type { Picture } from '../../course/lesson/picture.ts';
 import { LINK_MOVES } from '../../course/lesson/task/moves.ts';
-import { drawsLogs } from '../../engine/view-model-parts.ts';
+import { drawsBoard, drawsLogs } from '../../engine/view-model-parts.ts';
 import type { Player } from '../../playback/player/player.ts';
 import type { QuorumSizes, RunQuorums } from '../../simulator/timeline/subject.ts';
 import type { PartitionInput } from '../../views/shared/partition/RowPartition.tsx';
@@ -11,7 +11,7 @@ import { useMarks } from '../../views/shared/subject/marks.ts';
 import { HidesPointers } from '../../views/panels/logs/hides-pointers.ts';
 import { usePlayer, useQuorums } from './hooks.ts';
 import { MainPanel, QuorumOverlap, SequenceFigure, ValleyView } from './lazy-parts.ts';
-import { LogsFigure, NetworkFigure } from './NetworkFigure.tsx';
+import { BoardFigure, LogsFigure, NetworkFigure } from './NetworkFigure.tsx';
 import { partitionAction } from './partition.ts';
 import type { SequenceFigureProps } from './SequenceFigure.tsx';
 import { press } from './press.ts';
@@ -113,6 +113,12 @@ export function MainPicture({
           beside={other && { world: beside, viewModel: other.protocol.viewModel }}
           hidesPointers={hidesPointers}
         />
+      </Enlarged>
+    );
+  if (main === 'ledger' && drawsBoard(viewModel, moment.world))
+    return (
+      <Enlarged>
+        <BoardFigure {...shared} />
       </Enlarged>
     );
   // A lesson's second run may have more nodes than its first.

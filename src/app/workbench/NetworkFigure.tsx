@@ -1,6 +1,6 @@
-/** Loads and renders the pictures of a running system: the ring, the logs, or the scenery that a protocol asks for. */
+/** Loads and renders the pictures of a running system: the ring, the logs, the ballot board, or the scenery that a protocol asks for. */
 import type { ReactElement } from 'react';
-import type { Picture } from '../../course/lesson/picture.ts';
+import { type Picture, type SystemPicture, systemPicture } from '../../course/lesson/picture.ts';
 import { load } from '../../engine/on-demand.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import type { CampView, CampViewProps } from '../../views/figures/camp/View.tsx';
@@ -8,14 +8,17 @@ import { completeViewModel } from '../../views/shared/drawing/complete-view-mode
 import type { ValencyView } from '../../views/figures/valency/View.tsx';
 import type { TicketOfficeView } from '../../views/figures/ticket-office/View.tsx';
 import { fetched, loads } from '../../views/ui/lazy.tsx';
-import type { SystemPicture } from '../../course/lesson/course/catalog.ts';
 
 const Ring = fetched(async () => (await import('../../views/figures/network/View.tsx')).NetworkView, null);
 export const LogsFigure = fetched(
   async () => (await import('../../views/figures/network/logs/View.tsx')).LogsView,
   null,
 );
-loads.add(Ring.fetch).add(LogsFigure.fetch);
+export const BoardFigure = fetched(
+  async () => (await import('../../views/figures/network/board/View.tsx')).BoardView,
+  null,
+);
+loads.add(Ring.fetch).add(LogsFigure.fetch).add(BoardFigure.fetch);
 
 /** The sceneries loaded so far. */
 const here: {
@@ -27,6 +30,7 @@ const here: {
 export const fetchPicture: Readonly<Record<SystemPicture, () => Promise<void>>> = {
   network: Ring.fetch,
   logs: LogsFigure.fetch,
+  ledger: BoardFigure.fetch,
   async camp() {
     // Prefetch its panel, so that the layout does not shift later.
     void Promise.all([import('./Panels.tsx'), import('../../views/panels/received/View.tsx')]);
@@ -41,12 +45,14 @@ export const fetchPicture: Readonly<Record<SystemPicture, () => Promise<void>>> 
 };
 
 /** Loads the protocol's pictures, then returns the protocol. Given the `first` one to be shown, it does not wait for the other. */
-export async function withFigure<P extends Protocol | undefined>(protocol: P, first?: Picture): Promise<P> {
+export async function withFigure<P extends Protocol | undefined>(
+  protocol: P,
+  first?: { readonly focus?: Picture | undefined },
+): Promise<P> {
   if (!protocol) return protocol;
-  const { scenery } = protocol.viewModel;
-  const plain: readonly SystemPicture[] =
-    first === undefined ? ['network', 'logs'] : [first === 'logs' ? first : 'network'];
-  await Promise.all((scenery ? [scenery] : plain).map((picture) => fetchPicture[picture]()));
+  const { viewModel } = protocol;
+  const starts = first ? [first.focus] : (['network', viewModel.boardNodes ? 'ledger' : 'logs'] as const);
+  await Promise.all(starts.map((focus) => fetchPicture[systemPicture(viewModel, focus)]()));
   // Prefetch the rest of the view model for the panels, and the reasons for explanations.
   Promise.all([completeViewModel(protocol.viewModel), load(protocol.teaching)]).catch(() => undefined);
   return protocol;

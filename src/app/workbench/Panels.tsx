@@ -8,7 +8,7 @@ import type { Moment } from '../../simulator/timeline/timeline.ts';
 import { MotionRoot } from '../../views/ui/MotionRoot.tsx';
 import { Segmented } from '../../views/ui/Segmented.tsx';
 import type { Pickable } from '../../views/shared/input/network-input.ts';
-import type { PanelKind, PanelProps } from '../../views/panels/Panel.tsx';
+import type { PanelProps } from '../../views/panels/Panel.tsx';
 import { panels } from '../../views/panels/panels.ts';
 import type { PartitionInput } from '../../views/shared/partition/RowPartition.tsx';
 import type { Selection } from '../../views/shared/input/selection.ts';
@@ -80,9 +80,6 @@ export interface PanelsProps extends PanelSource {
   readonly show?: readonly Panel[] | undefined;
 }
 
-/** The width in px from which two panels fit side by side. */
-const ABREAST = 1000;
-
 /** With more panels than this, and less width (px) than the next limit, the tabs become a select. */
 const MANY = 3;
 const ROOMY = 760;
@@ -104,15 +101,10 @@ export function Panels(props: PanelsProps): ReactElement | null {
   const fullest = useFullestMoments(shared);
   const [chosen, onChoose] = useState<string>();
   const all = panelsOffered(shared.viewModel, shared.moment.world, show, main);
-  const leaderOf = (panel: PanelKind): PanelKind =>
-    (width >= ABREAST && all.find(({ id }) => id === panel.beside)) || panel;
   const open = all.find(({ id }) => id === chosen) ?? all[0];
-  if (!open) return null;
-  const choices = all
-    .filter((panel) => leaderOf(panel) === panel)
-    .map(({ id, title }) => ({ value: id, label: title }));
-  const shown = all.filter((panel) => leaderOf(panel) === leaderOf(open));
-  const choice = { value: leaderOf(open).id, choices, onChoose };
+  if (!open || (!show && all.every(({ isExtra }) => isExtra))) return null;
+  const choices = all.map(({ id, title }) => ({ value: id, label: title }));
+  const choice = { value: open.id, choices, onChoose };
   const isTight = choices.length > MANY && width < ROOMY;
   const head =
     choices.length > 1 &&
@@ -131,10 +123,8 @@ export function Panels(props: PanelsProps): ReactElement | null {
         data-low={(all.length === 1 && open.isLow) || undefined}
       >
         <MotionRoot>
-          <div ref={root} className={shown.length > 1 ? 'panels panels-side-by-side' : 'panels'}>
-            {shown.map(({ id, View }, i) => (
-              <View key={id} {...shared} head={i === 0 && head} />
-            ))}
+          <div ref={root} className="panels">
+            <open.View key={open.id} {...shared} head={head} />
           </div>
         </MotionRoot>
       </div>

@@ -5,7 +5,7 @@ import type { NodeId } from '../../engine/world.ts';
 import { runsBeside } from '../../playback/player/figure-runs.ts';
 import { MarksContext, NO_MARKS } from '../../views/shared/subject/marks.ts';
 import type { Panel } from '../../course/lesson/lesson.ts';
-import type { Picture } from '../../course/lesson/picture.ts';
+import { type Picture, usualPicture } from '../../course/lesson/picture.ts';
 import type { Player } from '../../playback/player/player.ts';
 import { receivedOf } from '../../views/panels/received/table-cache.ts';
 import type { Selection } from '../../views/shared/input/selection.ts';
@@ -137,8 +137,9 @@ function MarkedFigure(props: MarkedFigureProps): ReactElement {
   const { showProperties, compact, quiet, isPresented, locksLinks } = props;
   const { moment } = usePlayer(player);
   const { argument } = own;
+  const usual = usualPicture(player.protocol.viewModel, moment.world);
   const choice = usePictureChoice(
-    useFeaturedSpan(props.view.player)?.span.picture ?? focus,
+    useFeaturedSpan(props.view.player)?.span.picture ?? focus ?? usual,
     props.switchScope,
     props.suggested,
     props.onChoose,
@@ -146,7 +147,8 @@ function MarkedFigure(props: MarkedFigureProps): ReactElement {
   const [readersPanel, setReadersPanel] = useState(props.firstPanel);
   const readersPanels = useMemo(() => readersPanel && [readersPanel], [readersPanel]);
   const chosenPanels =
-    readersPanels ?? (props.startsWithoutPanel && choice.main === 'network' ? NETWORK_ALONE : []);
+    readersPanels ??
+    (props.startsWithoutPanel && ['network', usual].includes(choice.main) ? NETWORK_ALONE : []);
   // The user's viewpoint lasts until a step requests a different one.
   const [chosen, setChosen] = useState({ requested: viewpoint, viewpoint });
   if (chosen.requested !== viewpoint) setChosen({ requested: viewpoint, viewpoint });
@@ -160,7 +162,7 @@ function MarkedFigure(props: MarkedFigureProps): ReactElement {
   const quorumSystem = argument?.kind !== 'runs' && show?.find((panel) => panel.includes(':'));
   const shownArgument = choice.main === 'argument' ? argument : undefined;
   const comparison = argument?.kind === 'runs' ? argument : undefined;
-  const main = !shownArgument && (quorumSystem || choice.main === 'argument') ? 'network' : choice.main;
+  const main = !shownArgument && (quorumSystem || choice.main === 'argument') ? usual : choice.main;
   // The evidence of an explanation takes the place of what the lesson points at.
   const evidence = useEvidence(props.view.player, own.origin, main === 'sequence');
   const marks = useMemo(() => (evidence ? { ...own, ...evidence } : own), [own, evidence]);
@@ -177,7 +179,8 @@ function MarkedFigure(props: MarkedFigureProps): ReactElement {
   const hasBar = canSwitch || caption !== '';
   const earlierTag = props.earlier && <p className="figure-earlier">Earlier in the run</p>;
   const names = ['figure'];
-  if (main === 'network' && player.protocol.viewModel.rows?.(moment.world)?.length) names.push('figure-rows');
+  if (['network', usual].includes(main) && player.protocol.viewModel.rows?.(moment.world)?.length)
+    names.push('figure-rows');
   if (quorumSystem) names.push('figure-static');
   if (compact) names.push('figure-compact');
   if (isPresented) names.push('figure-presentation');

@@ -50,7 +50,7 @@ export function PairSwitch({ view }: { readonly view: FigureView }): ReactElemen
   const place = `${player.position().stopIndex} ${acting}`;
   const [choice, setChoice] = useState({ place, shown: acting ?? 0 });
   if (choice.place !== place) setChoice({ place, shown: acting ?? choice.shown });
-  return isNarrow && worlds.some((world) => needsRoom(focus, world)) ? (
+  return isNarrow && (focus === 'ledger' || worlds.some((world) => needsRoom(focus, world))) ? (
     <RunSwitch
       titles={titlesOf(view, { player: beside })}
       shown={choice.shown}

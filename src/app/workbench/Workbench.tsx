@@ -3,7 +3,7 @@
  */
 import type { ReactElement, ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { Picture } from '../../course/lesson/picture.ts';
+import { type Picture, usualPicture } from '../../course/lesson/picture.ts';
 import { MarksContext, NO_MARKS } from '../../views/shared/subject/marks.ts';
 import type { Selection } from '../../views/shared/input/selection.ts';
 import { SpaceTimeDiagram } from './SpaceTimeDiagram.tsx';
@@ -68,7 +68,11 @@ export function Workbench(props: WorkbenchProps): ReactElement {
   const table = show?.find((panel) => view.mainPanels?.includes(panel as Picture));
   const suggested =
     useMediaQuery(PHONE) && (!beside || table === 'logs') ? (table as Picture | undefined) : undefined;
-  const pairChoice = usePictureChoice(view.focus, switchScope, suggested);
+  const pairChoice = usePictureChoice(
+    view.focus ?? usualPicture(player.protocol.viewModel, player.moment().world),
+    switchScope,
+    suggested,
+  );
   const isArgument = pairChoice.main === 'argument';
   const isRequested = useStore(timelineStore);
   // The controls also explain an action that was refused.

@@ -2,7 +2,7 @@
 import type { ViewModel } from '../../engine/view-model.ts';
 import type { World } from '../../engine/world.ts';
 import type { Panel } from '../../course/lesson/lesson.ts';
-import type { Picture } from '../../course/lesson/picture.ts';
+import { type Picture, usualPicture } from '../../course/lesson/picture.ts';
 import type { PanelKind } from '../../views/panels/Panel.tsx';
 import { panels } from '../../views/panels/panels.ts';
 
@@ -36,7 +36,9 @@ export function picturesOffered(
   // A proof about supposed nodes has no other picture.
   if (requested === 'argument') return [];
   const tables = panels.filter(
-    ({ id, isAvailable }) => (id === 'logs' || id === requested) && isAvailable(viewModel, world),
+    ({ id, isAvailable }) =>
+      (id === 'logs' || id === requested || id === usualPicture(viewModel, world)) &&
+      isAvailable(viewModel, world),
   );
   return [
     { id: 'network', title: 'Network' },

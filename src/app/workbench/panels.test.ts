@@ -12,8 +12,3 @@ test('the network, the sequence diagram, an argument and every panel can be the 
     ['network', 'sequence', 'argument', ...panels.map(({ id }) => id)].sort(),
   );
 });
-
-test('every panel’s neighbor exists', () => {
-  const ids = panels.map(({ id }) => id);
-  expect(panels.flatMap(({ beside }) => beside ?? []).filter((id) => !ids.includes(id))).toEqual([]);
-});

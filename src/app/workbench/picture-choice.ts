@@ -18,7 +18,7 @@ export interface PictureChoice {
 
 /** A choice lasts until another picture is requested, or `scope`, such as the step, changes. It outlasts any `suggested` one. */
 export function usePictureChoice(
-  requested: Picture = 'network',
+  requested: Picture,
   scope = '',
   suggested = requested,
   onChoose?: (chosen: ChosenView) => void,

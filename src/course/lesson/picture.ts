@@ -1,3 +1,7 @@
+import { drawsBoard } from '../../engine/view-model-parts.ts';
+import type { ViewModel } from '../../engine/view-model.ts';
+import type { World } from '../../engine/world.ts';
+
 /** The panels a step may ask for. */
 export const panels = [
   'network',
@@ -30,3 +34,15 @@ const figurePanels = panels.filter((id): id is FigurePanel => OWN_PLACE.every((o
 export const pictures = ['network', 'sequence', 'argument', ...figurePanels] as const;
 
 export type Picture = (typeof pictures)[number];
+
+/** The main picture where nobody has named one. */
+export const usualPicture = (viewModel: ViewModel, world: World): Picture =>
+  drawsBoard(viewModel, world) ? 'ledger' : 'network';
+
+/** A picture of a whole running system, whose code is loaded by itself. */
+export type SystemPicture = 'network' | 'logs' | 'ledger' | NonNullable<ViewModel['scenery']>;
+
+/** The one that a figure with this `focus` waits for. */
+export const systemPicture = (viewModel: ViewModel, focus: Picture | undefined): SystemPicture =>
+  viewModel.scenery ??
+  (focus === 'logs' ? focus : viewModel.boardNodes && focus !== 'network' ? 'ledger' : 'network');

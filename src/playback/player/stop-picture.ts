@@ -18,7 +18,7 @@ export interface PictureEvidence {
 
 /** Every screen hands all of this to `Figure`. */
 export interface StopPicture {
-  /** The main picture, if the author named one. Otherwise the network is drawn above the step's panels. */
+  /** The main picture, if the author named one. Otherwise the protocol's usual one is drawn above the step's panels. */
   readonly focus: Picture | undefined;
   /** Where only one picture fits, a panel is shown instead of the network if it is one of these. */
   readonly mainPanels: readonly Picture[];
@@ -35,9 +35,10 @@ export function pictureOf({ beside, step, stop, figure, question, topics }: Pict
   const passages = step.blocks
     .slice(...stop.blocks)
     .flatMap((block) => (block.kind === 'prose' ? block.prose : []));
-  // Only the network and the logs can draw two quorums.
+  // Only a picture of the whole system can draw two quorums.
   const hasQuorums = figure?.lines.filter(({ text }) => /^(both:\s*)?(quorum|count)\s/i.test(text))[1];
-  const usual = hasQuorums && step.focus !== 'logs' ? 'network' : step.focus;
+  const usual =
+    hasQuorums && !['network', 'logs', 'ledger'].includes(step.focus ?? '') ? undefined : step.focus;
   const focus = question?.focus ?? passages.find((passage) => passage.focus)?.focus ?? figure?.focus ?? usual;
   return {
     focus,

@@ -22,6 +22,10 @@ export const acceptorFacts: Declarations<AcceptorState> = { epoch: ({ na }) => n
 
 export const promisesIn = (settings: RunSettings): number => promisesNeeded(sizeContext(settings));
 
+/** There are no promises to show without phase 1, or if a Promise only reports. */
+export const hasPromises = ({ off }: Pick<World, 'off'>): boolean =>
+  !off.includes('PSW-PHASE1') && !off.includes('PSW-PROMISE');
+
 export const proposerFacts: Declarations<ProposerState> = {
   role: ({ phase }) => ROLES[phase],
   leads: ({ leader }, id, { setup }) => setup.options.leader === 'one' && leader === id,

@@ -27,6 +27,14 @@ export interface Ballot {
   readonly records: readonly AcceptorRecord[];
   /** What was proposed in it; more than one only if a rule is off. */
   readonly issued: readonly string[];
+  /** For views: who proposed each of those values, and on which promises. */
+  readonly proposals?: readonly Proposal[];
+}
+
+export interface Proposal {
+  readonly by: NodeId;
+  readonly v: string;
+  readonly promises: readonly Report[];
 }
 
 /** A linked list of ballots, highest first. Updates mostly touch the head, so the tail stays shared. */
@@ -47,8 +55,6 @@ export interface PaxosHistory {
   readonly requestedValues: readonly string[];
   /** Everything chosen so far, in order; more than one value only if a rule is off. */
   readonly chosen: readonly Chosen[];
-  /** The most recently active ballot; 0 if none. */
-  readonly latest: number;
   /** For views: acceptances of ballot `n` by a node that had promised a higher one. */
   readonly forbiddenVotes?: readonly {
     readonly node: NodeId;
@@ -143,18 +149,16 @@ function noted(
     case 'wished':
       return { ...past, requestedValues: add(past.requestedValues, because) };
     case 'ballot':
-      return { ...past, latest: at, ballots: change((ballot) => ballot) };
+      return { ...past, ballots: change((ballot) => ballot) };
     case 'issued':
       return {
         ...past,
-        latest: at,
         ballots: change((ballot) => ({ ...ballot, issued: add(ballot.issued, because) })),
       };
     case 'promised': {
       const { na, va } = nodeOf(before, node).state as AcceptorState;
       return {
         ...past,
-        latest: at,
         ballots: change((ballot) =>
           withRecord(ballot, node, (mark) => ({ promise: mark.promise ?? { na, va } })),
         ),
@@ -167,13 +171,12 @@ function noted(
           ...(mark.forgotten && { votedSince: true }),
         })),
       );
-      return { ...past, latest: at, ballots, chosen: choose(past, ballots, at, because, after) };
+      return { ...past, ballots, chosen: choose(past, ballots, at, because, after) };
     }
     case 'refused':
       return because === 'promised' && ballotAt(past.ballots, at)
         ? {
             ...past,
-            latest: at,
             ballots: change((ballot) => withRecord(ballot, node, () => ({ refused: true }))),
           }
         : past;
@@ -222,8 +225,25 @@ const knowsChoice = ({ state }: Node): boolean => {
 export const withKnowledge = (past: PaxosHistory, { after }: RunEvent): PaxosHistory =>
   !past.hasBeenKnown && after.nodes.some(knowsChoice) ? { ...past, hasBeenKnown: true } : past;
 
+/** A proposer forgets its promises in a crash, but they explain its proposal for good. */
+export function withReports(past: PaxosHistory, { fired, after }: RunEvent): PaxosHistory {
+  let { ballots } = past;
+  for (const { node, notes } of fired)
+    for (const { what, at = 0, because: v = '' } of notes)
+      if (what === 'issued') {
+        const { promises } = nodeOf(after, node).state as ProposerState;
+        ballots = withBallot(ballots, at, node, ({ proposals = [], ...ballot }) => ({
+          ...ballot,
+          proposals: proposals.some((one) => one.v === v)
+            ? proposals
+            : [...proposals, { by: node, v, promises }],
+        }));
+      }
+  return ballots === past.ballots ? past : { ...past, ballots };
+}
+
 export const history: History<PaxosHistory> = {
-  start: ({ after }) => ({ ballots: opened(after), requestedValues: [], chosen: [], latest: 0 }),
+  start: ({ after }) => ({ ballots: opened(after), requestedValues: [], chosen: [] }),
 
   next(past, event) {
     if (event.action.kind === 'crash') return afterCrash(past, event, event.action.node);

@@ -1,8 +1,15 @@
-/** The ballot table: promises and acceptances per ballot, globally or as known to one node. */
-import type { Ledger, LedgerCell, LedgerRow } from '../../engine/view-model.ts';
+/** What the ballot board shows: promises and acceptances per ballot, globally or as known to one node. */
+import type {
+  BoardNode,
+  Ledger,
+  LedgerCell,
+  LedgerProposal,
+  LedgerReplies,
+  LedgerRow,
+} from '../../engine/view-model.ts';
 import { listInWords, plural } from '../../engine/words.ts';
 import { type NodeId, nodeOf, type World } from '../../engine/world.ts';
-import { promisesIn } from './facts.ts';
+import { acceptorsIn, hasPromises, promisesIn } from './facts.ts';
 import {
   acceptorsOf,
   fastBallot,
@@ -21,7 +28,8 @@ import {
   quorumsIn,
   votersFor,
 } from './history.ts';
-import type { AcceptorState, ServerState } from './state.ts';
+import type { AcceptorState, LearnerState, ProposerState, ServerState } from './state.ts';
+import { choiceIn } from './value-rule.ts';
 import { violationIn } from './violations.ts';
 import { atBallot } from './words.ts';
 
@@ -40,13 +48,24 @@ export function quorumsInWords(world: World): string {
   return `${sizes}${fastToo} · ${quorumsMeet({ ...quorums, phase1 }) ? 'always intersect' : 'may be disjoint'}`;
 }
 
-function cellOf(node: NodeId, mark: AcceptorRecord | undefined, { off }: World): LedgerCell {
+function cellOf(node: NodeId, { n, records }: Ballot, { world, past }: View): LedgerCell {
+  const mark = records.find((one) => one.node === node);
   if (!mark) return { node, state: 'none' };
   const { promise, votes, refused, forgotten, votedSince } = mark;
   const report = promise && promise.na > 0 ? { report: atBallot(promise.va!, promise.na) } : {};
   const rest = { ...report, ...(forgotten && !votedSince && { forgotten }) };
-  if (votes.length > 0) return { node, state: 'accepted', value: votes.join(' and '), ...rest };
-  const isBound = promise && !off.includes('PSW-PROMISE');
+  if (votes.length > 0) {
+    const { na, va } = nodeOf(world, node).state as AcceptorState;
+    const isOverwritten = past !== undefined && (na !== n || !votes.includes(va!));
+    return {
+      node,
+      state: 'accepted',
+      value: votes.join(' and '),
+      ...rest,
+      ...(isOverwritten && { isOverwritten }),
+    };
+  }
+  const isBound = promise && !world.off.includes('PSW-PROMISE');
   // A rejection is newer than a promise for the same ballot.
   return { node, state: refused ? 'refused' : isBound ? 'promised' : 'none', ...rest };
 }
@@ -61,16 +80,15 @@ function mostAccepted(ballot: Ballot): { readonly v: string; readonly by: readon
 interface View {
   readonly world: World;
   readonly ballots: readonly Ballot[];
-  readonly latest: number;
-  /** True for the global view, which alone can tell that a ballot can no longer succeed. */
-  readonly all: boolean;
-  /** The history, in the global view. */
+  /** The history, in the global view, which alone can tell that a ballot can no longer succeed. */
   readonly past?: PaxosHistory;
+  /** The proposers whose state is known. */
+  readonly proposers: readonly NodeId[];
 }
 
 /** Whether higher promises rule out a quorum for this ballot. */
-function isTooLate(ballot: Ballot, { world, all }: View, needed: number): boolean {
-  if (!all) return false;
+function isTooLate(ballot: Ballot, { world, past }: View, needed: number): boolean {
+  if (!past) return false;
   const acceptors = acceptorsOf(idsIn(world));
   const lost = acceptors.filter((id) => {
     const voted = ballot.records.some((mark) => mark.node === id && mark.votes.length > 0);
@@ -99,29 +117,67 @@ function becomes(ballot: Ballot, view: View): string {
 }
 
 /** Whether a ballot's choice is a violation. A single node can tell only that it knows of two values. */
-function violates({ n }: Ballot, view: View): boolean {
-  if (view.past) return violationIn(view.past, n) !== undefined;
+function violates(ballot: Ballot, view: View): boolean {
+  const { n } = ballot;
+  if (view.past) return violationIn(view.past, n, mostAccepted(ballot)?.v) !== undefined;
   const chosen = chosenIn(view);
   return chosen.some((one) => one.n === n && one.v !== chosen.at(-1)!.v);
+}
+
+const PHASES = [
+  { request: 'Prepare', reply: 'Promise' },
+  { request: 'Accept', reply: 'Accepted' },
+];
+
+/** The parts of a ballot's two phases that apply. A weakened protocol may have only the second. */
+const inPhases = <T>({ off }: World, both: readonly T[]): readonly T[] =>
+  off.includes('PSW-PHASE1') ? both.slice(1) : both;
+
+function proposalOf({ proposals: [proposal] = [] }: Ballot, world: World): LedgerProposal | undefined {
+  if (!proposal) return undefined;
+  const { v, promises: reports } = proposal;
+  // The switches may have changed since, so the proposal is compared with what the published rule demands.
+  const due = choiceIn({ promises: reports, own: null }, { ...world, off: [] });
+  const same = reports.filter(({ va }) => va === v).sort((a, b) => a.na - b.na)[0];
+  const source = due.value !== v && same ? same : reports.find(({ from }) => from === due.decisive[0]);
+  return {
+    value: v,
+    heard: reports.map(({ from }) => from),
+    ...(source && { report: { node: source.from, ballot: source.na, isIgnored: source.va !== v } }),
+  };
+}
+
+function repliesTo(
+  { n, by, issued }: Ballot,
+  needed: number,
+  { world, proposers }: View,
+): readonly LedgerReplies[] | undefined {
+  if (!proposers.includes(by)) return undefined;
+  const { ballot, phase, promises, accepts, value } = nodeOf(world, by).state as ProposerState;
+  if (ballot !== n || phase === 'idle' || (phase === 'accepting' && (issued[0] ?? value) !== value))
+    return undefined;
+  const votes = accepts.filter(({ v }) => v === (value ?? accepts[0]!.v));
+  return inPhases(world, [
+    { had: promises.map(({ from }) => from), needed: promisesIn(world), isAwaited: phase === 'preparing' },
+    { had: votes.map(({ from }) => from), needed, isAwaited: phase === 'accepting' },
+  ]);
 }
 
 function rowOf(ballot: Ballot, view: View, columns: readonly NodeId[]): LedgerRow {
   const { options } = view.world.setup;
   const needed = votesNeeded(quorumsIn(view.world), options, ballot.n);
+  const voters = mostAccepted(ballot)?.by ?? [];
+  const [proposal, replies] = [proposalOf(ballot, view.world), repliesTo(ballot, needed, view)];
   return {
     epoch: { word: 'ballot', number: ballot.n, hue: hueOf(options, ballot.n) },
     by: ballot.by,
-    cells: columns.map((id) =>
-      cellOf(
-        id,
-        ballot.records.find(({ node }) => node === id),
-        view.world,
-      ),
-    ),
+    cells: columns.map((id) => cellOf(id, ballot, view)),
     says: becomes(ballot, view),
-    chosen: (mostAccepted(ballot)?.by.length ?? 0) >= needed,
-    ...(violates(ballot, view) && { violates: true }),
-    ...(ballot.n === view.latest && { fresh: true }),
+    voters,
+    chosen: voters.length >= needed,
+    ...(voters.length >= needed && violates(ballot, view) && { violates: true }),
+    ...(proposal && { proposal }),
+    ...(replies && { replies }),
   };
 }
 
@@ -163,7 +219,7 @@ function chosenIn({
 }
 
 function inWords(view: View): string {
-  const { ballots, all } = view;
+  const { ballots, past: all } = view;
   if (ballots.length === 0) return all ? 'No ballot has started.' : 'It knows of no ballot.';
   const chosen = chosenIn(view);
   const [last] = chosen;
@@ -232,18 +288,48 @@ function knownTo(world: World, id: NodeId): readonly Ballot[] {
   return notes.ballots(world);
 }
 
+/** If a rule is off, one number may be used for several proposals. Each is then a ballot of its own, the latest first. */
+function byProposal(ballot: Ballot): readonly Ballot[] {
+  const { proposals = [], records } = ballot;
+  if (proposals.length < 2) return [ballot];
+  return proposals.toReversed().map((proposal) => ({
+    ...ballot,
+    by: proposal.by,
+    issued: [proposal.v],
+    proposals: [proposal],
+    records: records.map((one) => ({ ...one, votes: one.votes.filter((v) => v === proposal.v) })),
+  }));
+}
+
 /** The global table, or that of `viewer`. */
 export function ledger(world: World, history: unknown, viewer?: NodeId): Ledger {
   const past = history as PaxosHistory;
+  const proposers = proposersOf(idsIn(world)).filter((id) => id === (viewer ?? id));
   const view: View =
     viewer === undefined
-      ? { world, ballots: ballotsOf(past.ballots), latest: past.latest, all: true, past }
-      : { world, ballots: knownTo(world, viewer), latest: 0, all: false };
+      ? { world, proposers, ballots: ballotsOf(past.ballots).flatMap(byProposal), past }
+      : { world, proposers, ballots: knownTo(world, viewer) };
   const columns = acceptorsOf(idsIn(world));
+  const bound = hasPromises(world) ? acceptorsIn(world) : [];
   return {
     columns,
     rows: view.ballots.map((ballot) => rowOf(ballot, view, columns)),
     says: inWords(view),
     quorums: quorumsInWords(world),
+    phases: inPhases(world, PHASES),
+    ...((viewer === undefined || bound.length === 0) && {
+      promised: Object.fromEntries(bound.map(({ id, state }) => [id, state.np])),
+    }),
   };
+}
+
+/** The learners, and then the proposers, which write to the acceptors more often. A server has all roles, and so no place here. */
+export function boardNodes(world: World): readonly BoardNode[] {
+  return [...idsIn(world)('learner'), ...idsIn(world)('proposer')].map((node) => {
+    const { kind, state } = nodeOf(world, node);
+    const { chosen, phase, value, own } = state as Partial<LearnerState & ProposerState>;
+    const known = phase === 'done' ? value : chosen?.v;
+    if (known) return { node, says: 'knows', value: known, knows: true };
+    return own ? { node, says: 'wants', value: own } : { node, says: kind };
+  });
 }

@@ -5,8 +5,7 @@ import { setupOf } from '../../simulator/drivers/setup.ts';
 import type { Options } from '../../engine/world.ts';
 import { languageOf } from '../../course/lesson/language/script.ts';
 import { openScenario } from '../../playback/player/scenario.ts';
-import { ledger } from './ledger.ts';
-import { quorumProgress } from './tallies.ts';
+import { boardNodes, ledger } from './ledger.ts';
 import { paxos } from './paxos.ts';
 import { scenarios } from './scenarios.ts';
 
@@ -173,37 +172,51 @@ describe('the ledger', () => {
   });
 });
 
-describe('the tallies of proposers and learners', () => {
-  const verdictOf = (id: string, lines: readonly string[], node: string) => {
-    const { world } = endOf(id, lines);
-    const { verdict, tone, title, tallies } = quorumProgress(world).find((book) => book.node === node)!;
-    return {
-      verdict,
-      tone,
-      title,
-      decisive: tallies.flatMap(({ responses }) => responses).filter(({ decisive }) => decisive).length,
-    };
+describe('a ballot’s proposal', () => {
+  const newest = (id: string, lines: readonly string[]) => {
+    const { world, history } = endOf(id, lines);
+    return ledger(world, history).rows[0]!;
+  };
+  const heard = ['deliver Promise A3->P2', 'deliver Promise A4->P2', 'deliver Promise A5->P2'];
+  const adopted = {
+    value: 'cat',
+    heard: ['A3', 'A4', 'A5'],
+    report: { node: 'A3', ballot: 9001, isIgnored: false },
   };
 
-  it('bind a proposer to the report with the highest ballot', () => {
-    expect(verdictOf('9001', ['drop all'], 'P2').verdict).toBe('Needs 3 more promises.');
-    const heard = ['deliver Promise A3->P2', 'deliver Promise A4->P2', 'deliver Promise A5->P2'];
-    expect(verdictOf('9001', heard, 'P2')).toEqual({
-      title: 'P2 wants dog, ballot 9002',
-      verdict: 'Must propose cat, the value of the highest ballot reported.',
-      tone: 'accent',
-      decisive: 1,
+  it('waits for a quorum of promises', () => {
+    const ballot = newest('9001', heard.slice(0, 1));
+    expect(ballot.proposal).toBeUndefined();
+    expect(ballot.replies).toEqual([
+      { had: ['A3'], needed: 3, isAwaited: true },
+      { had: [], needed: 3, isAwaited: false },
+    ]);
+  });
+
+  it('names the vote that it adopts, also after its proposer has forgotten the promises', () => {
+    expect(newest('9001', heard).proposal).toEqual(adopted);
+    const crashed = newest('9001', [...heard, 'crash P2']);
+    expect([crashed.proposal, crashed.replies]).toEqual([adopted, undefined]);
+  });
+
+  it('names the vote that a weakened proposer ignores, even if the rule is back', () => {
+    expect(newest('9001', ['switch off PSW-VALUE', ...heard, 'switch on PSW-VALUE']).proposal).toMatchObject({
+      value: 'dog',
+      report: { node: 'A3', isIgnored: true },
     });
   });
 
-  it('leave a proposer free if no value was reported', () => {
-    expect(verdictOf('duel', [], 'P1').verdict).toBe('Free to propose its own cat: no value was reported.');
+  it('names none if no value was reported', () => {
+    expect(newest('duel', []).proposal).toEqual({ value: 'cat', heard: ['A1', 'A3'] });
   });
+});
 
-  it('summarize a learner’s votes', () => {
-    expect(verdictOf('unlearned', [], 'L1').verdict).toBe(
-      'It knows of no quorum for one value in one ballot.',
-    );
-    expect(verdictOf('flexible', [], 'L1')).toMatchObject({ title: 'L1 knows cat', tone: 'gold' });
-  });
+it('says what each learner and proposer wants or knows, and has no board for servers', () => {
+  expect(boardNodes(endOf('unlearned', []).world)).toEqual([
+    { node: 'L1', says: 'learner' },
+    { node: 'P1', says: 'wants', value: 'cat' },
+    { node: 'P2', says: 'proposer' },
+  ]);
+  expect(boardNodes(endOf('flexible', []).world)[0]).toMatchObject({ says: 'knows', value: 'cat' });
+  expect(boardNodes(endOf('servers', []).world)).toEqual([]);
 });

@@ -2,7 +2,7 @@
 import { firstRunning } from '../kit/main-timer.ts';
 import { defineProtocol } from '../kit/protocol.ts';
 import { acceptor, learner, proposer } from './kinds.ts';
-import { history, type PaxosHistory, withKnowledge } from './history.ts';
+import { history, type PaxosHistory, withKnowledge, withReports } from './history.ts';
 import { withViolations } from './violations.ts';
 import { options } from './options.ts';
 import { viewModel } from './view-model.ts';
@@ -51,7 +51,8 @@ export const paxos = defineProtocol({
   symmetric: () => ['acceptor'],
   history: {
     ...history,
-    forViews: (past: PaxosHistory, event) => withKnowledge(withViolations(past, event), event),
+    forViews: (past: PaxosHistory, event) =>
+      withKnowledge(withViolations(withReports(past, event), event), event),
   },
   properties,
   auxiliary: ['P1a', 'P2', 'P2a', 'P2b', 'P2c', 'X4', 'X5', 'X6', 'X7', 'Q'],

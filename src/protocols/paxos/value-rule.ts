@@ -2,9 +2,10 @@
  * The value rule: propose the value of the highest-ballot report. Quorums intersect, so if a value is already
  * chosen, it is that one.
  */
-import type { NodeId, Options } from '../../engine/world.ts';
+import type { NodeId, Options, World } from '../../engine/world.ts';
+import { quorumsIn } from './history.ts';
 import { fastBallot, type Quorums } from './roles.ts';
-import type { Report } from './state.ts';
+import type { ProposerState, Report } from './state.ts';
 
 /** What may be proposed, and why. */
 export interface Choice {
@@ -54,3 +55,11 @@ export function choiceOf(promises: readonly Report[], own: string | null, rules:
     return { value: own ?? value, why: 'free', decisive: [], ballot };
   return { value, why: 'bound', decisive: from(value), ballot };
 }
+
+/** What a proposer would have to propose with the promises that it has. */
+export const choiceIn = ({ promises, own }: Pick<ProposerState, 'promises' | 'own'>, world: World): Choice =>
+  choiceOf(promises, own, {
+    options: world.setup.options,
+    quorums: quorumsIn(world),
+    isEnabled: (rule) => !world.off.includes(rule),
+  });

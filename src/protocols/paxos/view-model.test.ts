@@ -100,7 +100,8 @@ describe('the ledger with a rule disabled', () => {
   it('mentions neither phases nor promises if there is no phase 1', () => {
     const { ledger } = viewsAfter(['switch off PSW-PHASE1', 'propose cat by P1'], 'P1');
     expect(ledger.rows).toHaveLength(1);
-    expect(JSON.stringify(ledger)).not.toMatch(/phase|promise/);
+    expect([ledger.phases, ledger.promised]).toEqual([[{ request: 'Accept', reply: 'Accepted' }], {}]);
+    expect([ledger.says, ledger.quorums, ledger.rows[0]!.says].join()).not.toMatch(/phase|promise/);
   });
 
   it('does not claim that quorums intersect if one promise is enough', () => {

@@ -12,15 +12,15 @@ import type { Node, NodeId, Options, World } from '../../engine/world.ts';
 import { declaredFacts } from '../../engine/declared-facts.ts';
 import { acceptorsOf, fastBallot, hueOf, idsIn, proposersOf, votesNeeded } from './roles.ts';
 import { ballotAt, type PaxosHistory, quorumsIn, votersFor } from './history.ts';
-import { ledger } from './ledger.ts';
+import { boardNodes, ledger } from './ledger.ts';
 import { parseCommand } from './proposer.ts';
-import { quorumProgress, choice } from './tallies.ts';
+import { choiceIn } from './value-rule.ts';
 import type { AcceptorState, LearnerState, ProposerState, ServerState } from './state.ts';
 import { violationIn } from './violations.ts';
 import { atBallot } from './words.ts';
 import type { OwnViewModel } from '../kit/definition.ts';
 import { countInWords, declaredTally } from '../kit/declared-display.ts';
-import { acceptorsIn, holdersOf, proposerFacts, serverFacts } from './facts.ts';
+import { acceptorsIn, hasPromises, holdersOf, proposerFacts, serverFacts } from './facts.ts';
 import { messageDisplay } from './message-display.ts';
 
 const facts = declaredFacts({ proposer: proposerFacts, server: serverFacts });
@@ -41,10 +41,6 @@ function acceptorCard({ np, na, va }: AcceptorState): readonly CardLine[] {
   ];
 }
 
-/** There are no promises to show without phase 1, or if a Promise only reports. */
-const hasPromises = (off: World['off']): boolean =>
-  !off.includes('PSW-PHASE1') && !off.includes('PSW-PROMISE');
-
 /** An acceptor takes the hue of the ballot that it last accepted. */
 function acceptorDisplay(
   state: AcceptorState,
@@ -52,7 +48,7 @@ function acceptorDisplay(
   { setup: { options }, off }: World,
 ): Partial<NodeDisplay> {
   const { na } = state;
-  const card = acceptorCard(state).slice(hasPromises(off) ? 0 : 1);
+  const card = acceptorCard(state).slice(hasPromises({ off }) ? 0 : 1);
   const epoch = { word: 'ballot', number: na, hue: na === 0 ? 0 : hueOf(options, na) };
   return { ...(!up && { role: 'crashed' }), epoch, card };
 }
@@ -72,7 +68,7 @@ export function thoughtOf(state: ProposerState, id: NodeId, world: World): strin
     case 'preparing':
       if (isOpen) return 'First come, first served, once a quorum has promised.';
       if (reported && own !== null && reported.va !== own)
-        return `I wanted ${own}, but ${choice(state, world).value ?? reported.va} may already be chosen…`;
+        return `I wanted ${own}, but ${choiceIn(state, world).value ?? reported.va} may already be chosen…`;
       return own === null
         ? 'Has anyone accepted a value?'
         : `I want ${own}. Has anyone accepted a value yet?`;
@@ -97,7 +93,7 @@ function tallyOf(node: Node<ProposerState>, world: World): Pick<NodeDisplay, 'ta
   const collected = facts.quorums(node, world);
   const [tally, count] = [declaredTally(collected), countInWords(collected)];
   if (phase === 'preparing')
-    return { ...tally, badge: `${count} ${hasPromises(world.off) ? 'promises' : 'replies'}` };
+    return { ...tally, badge: `${count} ${hasPromises(world) ? 'promises' : 'replies'}` };
   if (phase === 'accepting')
     return { ...tally, badge: `${value ?? 'any'}: ${count}`, result: value ?? 'any' };
   if (phase === 'done') return value === null ? {} : { badge: value, result: `✓${value}` };
@@ -261,7 +257,7 @@ function promiseQuorum(world: World, { chosen }: PaxosHistory): Quorum | undefin
         up && state.promises.length >= phase1 && state.phase !== 'idle' && state.phase !== 'done',
     )
     .sort((a, b) => b.state.ballot - a.state.ballot)[0];
-  if (!ready || !hasPromises(world.off)) return undefined;
+  if (!ready || !hasPromises(world)) return undefined;
   const { ballot, promises } = ready.state;
   const isPreempted = acceptorsIn(world).some(
     ({ id, state }) => state.np > ballot && promises.some(({ from }) => from === id),
@@ -304,5 +300,5 @@ export const viewModel = {
   quorums,
   rows,
   ledger,
-  quorumProgress,
+  boardNodes,
 } satisfies OwnViewModel;

@@ -44,6 +44,12 @@ export function withViolations(past: PaxosHistory, event: RunEvent): PaxosHistor
   return { ...is, violations: [...judged, ...added] };
 }
 
-/** Why this ballot's choice is a violation; undefined if it is sound, or if the ballot chose nothing. */
-export const violationIn = ({ chosen, violations }: PaxosHistory, n: number): string | undefined =>
-  violations?.find((why, i): why is string => why !== null && chosen[i]!.n === n);
+/** Why this ballot's choice, of `v` if it made several, is a violation; undefined if it is sound, or if the ballot chose nothing. */
+export const violationIn = (
+  { chosen, violations }: PaxosHistory,
+  n: number,
+  v?: string,
+): string | undefined =>
+  violations?.find(
+    (why, i): why is string => why !== null && chosen[i]!.n === n && (v ?? chosen[i]!.v) === chosen[i]!.v,
+  );

@@ -13,6 +13,8 @@ export type NamedQuorum = Labeled<{
   readonly isPartial?: boolean;
   /** Its members store an entry that is committed. */
   readonly isCommitted?: boolean;
+  /** The ids of the messages that it counts. */
+  readonly messages?: readonly number[] | undefined;
 }>;
 
 export interface Subject {

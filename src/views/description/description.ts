@@ -14,6 +14,7 @@ import { historyInWords, shownBars } from '../shared/labels/operation-words.ts';
 import { nodeInWords } from '../shared/labels/spoken.ts';
 import type { Marks } from '../shared/subject/marks.ts';
 import { type LogReading, readLogs } from '../shared/value/entries.ts';
+import { ballotsInWords } from './ballots.ts';
 import { grouped } from './grouped.ts';
 import { linksInWords } from './links.ts';
 import { logsInWords } from './logs.ts';
@@ -37,9 +38,6 @@ interface DrawnNode {
   readonly node: Node;
   readonly display: NodeDisplay;
 }
-
-/** Only the newest ballots are described. */
-const MOST_BALLOTS = 4;
 
 export const logsOf = ({
   protocol: { facts, viewModel },
@@ -105,20 +103,15 @@ function panelsInWords({
   moment,
   marks,
   shows,
-  viewpoint,
+  branch,
 }: DescribedPicture): string[] {
   const { world, history } = moment;
   const bars = (shows?.includes('operations') && viewModel.operations?.(world, history)?.bars) || [];
-  const ballots =
-    (shows?.includes('ledger') && !marks.hidesHints && viewModel.ledger?.(world, history, viewpoint)?.rows) ||
-    [];
   return [
     ...historyInWords(
       shownBars(bars, marks.hidesHints === true || viewModel.hidden?.includes('ONE') === true),
     ),
-    ...ballots
-      .slice(0, MOST_BALLOTS)
-      .map(({ epoch, by, says }) => `${by}’s ${epoch.word} ${epoch.number}: ${says}.`),
+    ...(shows?.includes('ledger') ? ballotsInWords(moment, branch, viewModel, marks) : []),
   ];
 }
 

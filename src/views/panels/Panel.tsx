@@ -75,8 +75,6 @@ export interface PanelKind {
   readonly isWide?: true;
   /** Whether it can be read in a column of about 260 px. If that holds throughout a step, it stands beside the picture. */
   readonly isNarrow?: (viewModel: ViewModel, moment: Moment) => boolean;
-  /** The id of a panel to show it beside, if there is room. */
-  readonly beside?: string;
   readonly View: ComponentType<PanelProps>;
 }
 

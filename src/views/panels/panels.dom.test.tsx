@@ -17,7 +17,6 @@ import { MotionRoot } from '../ui/MotionRoot.tsx';
 import { certificatesDisplay } from './certificates/display.ts';
 import { electableDisplay } from './electable/display.ts';
 import { InspectorView } from './inspector/View.tsx';
-import { ledgerDisplay, viewersOf } from './ledger/display.ts';
 import { LegendView } from './legend/View.tsx';
 import { HidesPointers } from './logs/hides-pointers.ts';
 import { LogsView } from './logs/View.tsx';
@@ -152,37 +151,36 @@ it('selects and deselects entries and nodes, and walks the logs with the arrow k
 it('draws each ballot with its votes and outcome', () =>
   atMomentsOf(['paxos/why-every-rule', 'paxos/already-chosen'], async (props, agree) => {
     await showPanel('ledger', props);
-    const { rows } = ledgerDisplay(props.moment, props.before, props.viewModel, undefined)!;
-    const numbers = (which: typeof rows): string[] => which.map(({ number }) => String(number));
-    agree('ballots', texts('.ledger-row th b'), numbers(rows));
-    agree('chosen', texts('.ledger-row-chosen th b'), numbers(rows.filter((row) => row.chosen)));
-    agree('violations', texts('.ledger-row-violation th b'), numbers(rows.filter((row) => row.violates)));
+    const rows = props.viewModel.ledger!(props.moment.world, props.moment.history)!.rows.toReversed();
+    const numbers = (which: typeof rows): string[] => which.map(({ epoch }) => String(epoch.number));
+    agree('ballots', attributes('.ballot', 'data-ballot'), numbers(rows));
     agree(
-      'outcomes',
-      texts('.ledger-fate'),
-      rows.map(({ chosen, violates, says }) => `${chosen ? (violates ? '✕ ' : '✓ ') : ''}${says}`),
+      'chosen',
+      attributes('.ballot[data-outcome]', 'data-ballot'),
+      numbers(rows.filter((row) => row.chosen)),
     );
     agree(
-      'cells',
-      all('.ledger-cell').map((cell) => [cell.classList[1], text('.visually-hidden', cell)]),
-      rows.flatMap(({ cells }) => cells.map(({ state, says }) => [`ledger-${state}`, says])),
+      'violations',
+      attributes('.ballot[data-outcome=violation]', 'data-ballot'),
+      numbers(rows.filter((row) => row.violates)),
+    );
+    agree(
+      'votes',
+      texts('.ballot-vote .value-cell'),
+      rows.flatMap(({ cells }) => cells.flatMap(({ value }) => value ?? [])),
     );
   }));
 
-it('limits the ledger to what the chosen node knows', async () => {
-  const props = await lastOf('paxos/already-chosen');
-  const viewer = viewersOf(props.moment, props.viewModel).at(-1)!;
-  await showPanel('ledger', props);
-  await fill('as known by', viewer);
-  const { rows } = ledgerDisplay(props.moment, props.before, props.viewModel, viewer)!;
-  expect(text('caption')).toContain(`as known by ${viewer}`);
-  expect(texts('.ledger-cell .visually-hidden')).toEqual(
-    rows.flatMap(({ cells }) => cells.map(({ says }) => says)),
-  );
+it('limits the ballots to what the chosen node knows', async () => {
+  await showPanel('ledger', await lastOf('paxos/already-chosen'));
+  expect(new Set(attributes('.ballot-vote:has(.value-cell)', 'data-name')).size).toBe(5);
+  await fill('as known by', 'A1');
+  expect(attributes('.ballot-vote:has(.value-cell)', 'data-name')).toEqual(['A1']);
+  expect(all('.ballot[data-outcome]')).toEqual([]);
 });
 
 it('counts the replies that each node has collected', () =>
-  atMomentsOf(['paxos/already-chosen', 'paxos/dies-in-accept'], async (props, agree) => {
+  atMomentsOf(['paxos/multi-paxos', 'raft/terms-and-votes'], async (props, agree) => {
     await showPanel('quorum-progress', props);
     const pages = quorumProgressDisplay(props.moment.world, props.event?.before, props.viewModel);
     const tallies = pages.flatMap((page) => page.tallies);

@@ -3,7 +3,6 @@ import type { ReceivedRow } from '../../engine/view-model.ts';
 import { HAS_PANEL } from '../../engine/view-model-parts.ts';
 import { logsIn } from '../shared/value/entries.ts';
 import { lazyPart } from '../ui/lazy.tsx';
-import { LedgerView } from './ledger/View.tsx';
 import { LogsView } from './logs/View.tsx';
 import type { PanelKind } from './Panel.tsx';
 import { QuorumProgressView } from './quorum-progress/View.tsx';
@@ -64,15 +63,14 @@ export const panels: readonly PanelKind[] = [
   electable,
   {
     id: 'ledger',
-    title: 'Ledger',
+    title: 'Ballots',
     isAvailable: HAS_PANEL.ledger,
-    View: LedgerView,
+    View: lazyPart(async () => (await import('./ledger/View.tsx')).LedgerView),
   },
   {
     id: 'quorum-progress',
     title: 'Quorum progress',
     isAvailable: HAS_PANEL['quorum-progress'],
-    beside: 'ledger',
     View: QuorumProgressView,
   },
   {

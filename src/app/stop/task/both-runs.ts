@@ -15,13 +15,14 @@ export function bothRunsOf({ challenge, at: { stage } }: TaskState): BothRuns | 
   if (!isReplayed(stage) || !guarded || !rule?.ending) return undefined;
   const { values, cure } = rule.ending;
   const endingOf = (open: OpenTask, run: Run, preposition: string): RunEnding => {
-    const { world, index } = latest(run);
+    const { world, index, history } = latest(run);
     const harm = harmAt(open, run, index);
     const shown = harm.filter(({ node }) => values.some(({ nodes }) => nodes.includes(node)));
     const isBroken = open.isDone(run.branch, index);
     return {
       title: `${stage.attempt ? 'The' : 'Your'} attack, ${preposition} the ${rule.flaws ? 'fix' : 'rule'}`,
       isBroken,
+      ledger: run.protocol.viewModel.ledger?.(world, history),
       verdict: isBroken
         ? [...new Set((shown.length > 0 ? shown : harm).map(({ label }) => label))].join(', ')
         : plain(cure),

@@ -1,7 +1,7 @@
 /** Types for the course catalog and for loading bundled lessons. */
 import type { Lesson, Level } from '../lesson.ts';
 import type { Topic, LearningPath } from './topics.ts';
-import type { ViewModel } from '../../../engine/view-model.ts';
+import type { SystemPicture } from '../picture.ts';
 
 /** A lesson's summary on the course map. */
 export interface LessonCard {
@@ -19,9 +19,6 @@ export interface LessonCard {
   /** It is off the course list, and never recommended. */
   readonly isSpecialist?: true;
 }
-
-/** A picture of the running system: the ring, the logs or a protocol's scenery. */
-export type SystemPicture = 'network' | 'logs' | NonNullable<ViewModel['scenery']>;
 
 /** How to load a lesson, with the name of its first picture. Keep it small: every visitor downloads the whole list. */
 export interface LessonEntry {

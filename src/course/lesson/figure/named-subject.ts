@@ -120,6 +120,11 @@ function namedSet(
       ...(kind === 'count'
         ? { isPartial: true }
         : !isSent && members.every(isCommitted) && { isCommitted: true }),
+      ...(isSent && {
+        messages: records.flatMap(({ message: { id, from, to } }) =>
+          members.includes(from) && to === args.node ? id : [],
+        ),
+      }),
     };
   }
   const lack = isSent

@@ -48,8 +48,8 @@ export function panelsWithFocus(step: Step, report: Report): readonly Panel[] {
   )
     return ['network', ...new Set(named.map(({ focus }) => focus)), 'algorithm'];
   for (const { focus, line } of named) {
-    // The reader can always switch to the logs, so one stop may show them without a table at all the others.
-    if (focus !== 'logs' && !step.show.includes(focus))
+    // The reader can always switch to the logs or the ballots, so one stop may show them without a table at all the others.
+    if (focus !== 'logs' && focus !== 'ledger' && !step.show.includes(focus))
       report(
         line,
         1,

@@ -11,7 +11,15 @@ const list = <T extends v.GenericSchema>(item: T) => v.pipe(v.array(item), v.max
 const [node, count, label] = [short(40), upTo(1e9), v.optional(short(200))];
 const nodes = list(node);
 const flag = v.optional(v.boolean());
-const quorums = list(v.object({ members: nodes, label, isPartial: flag, isCommitted: flag }));
+const quorums = list(
+  v.object({
+    members: nodes,
+    label,
+    isPartial: flag,
+    isCommitted: flag,
+    messages: v.optional(list(count)),
+  }),
+);
 const cell = v.object({
   text: short(400),
   epoch: v.optional(count),
@@ -49,7 +57,42 @@ const valueCell = v.object({
     ]),
   ),
 });
+const ballot = v.object({
+  epoch: v.object({ word: short(40), number: count, hue: v.optional(count) }),
+  by: short(40),
+  cells: list(
+    v.object({
+      node,
+      state: v.picklist(['none', 'promised', 'accepted', 'refused']),
+      value: label,
+      forgotten: flag,
+      isOverwritten: flag,
+    }),
+  ),
+  says: short(200),
+  chosen: v.boolean(),
+  violates: flag,
+  voters: v.optional(nodes),
+  proposal: v.optional(
+    v.object({
+      value: short(200),
+      heard: nodes,
+      report: v.optional(v.object({ node, ballot: count, isIgnored: v.boolean() })),
+    }),
+  ),
+});
+
+const ledger = v.object({
+  columns: nodes,
+  rows: list(ballot),
+  says: short(400),
+  quorums: short(200),
+  phases: v.optional(list(v.object({ request: short(40), reply: short(40) }))),
+  promised: v.optional(v.record(node, count)),
+});
+
 const runEnding = v.object({
+  ledger: v.optional(ledger),
   title: short(200),
   verdict: short(200),
   isBroken: v.boolean(),

@@ -6,6 +6,7 @@ import { TEXT_THROTTLE_MS, usePlayer } from '../../../app/workbench/hooks.ts';
 import { isAboutPanels, panelsOffered } from '../../../app/workbench/panel-choice.ts';
 import { useStopView } from '../../../app/stop/useStopView.ts';
 import type { Panel } from '../../../course/lesson/lesson.ts';
+import { usualPicture } from '../../../course/lesson/picture.ts';
 import { NETWORK_ALONE } from '../../../app/workbench/figure-view.ts';
 
 interface EmbeddedPictures {
@@ -24,15 +25,15 @@ export function usePicture(lessonPlayer: LessonPlayer, isLow: boolean): Embedded
   const { show, focus, mainPanels } = useStopView(lessonPlayer, { hasOnePicture: true });
   const [chosen, setChosen] = useState<{ readonly stopIndex: number; readonly isPanel: boolean }>();
   if (chosen && chosen.stopIndex !== stopIndex) setChosen(undefined);
-  const offered = isLow
-    ? panelsOffered(lessonPlayer.player.protocol.viewModel, moment.world, show, focus)
-    : [];
+  const { viewModel } = lessonPlayer.player.protocol;
+  const main = focus ?? usualPicture(viewModel, moment.world);
+  const offered = isLow ? panelsOffered(viewModel, moment.world, show, main) : [];
   const isPanel = offered.length > 0 && (chosen?.isPanel ?? isAboutPanels(offered, mainPanels));
   return {
     shown: isPanel ? 'panel' : isLow ? 'network' : 'both',
     // A quorum system is drawn in place of the network, so it is not a panel to leave out.
     show: isLow && !isPanel ? [...NETWORK_ALONE, ...show.filter((panel) => panel.includes(':'))] : show,
-    other: isPanel ? (focus && focus !== 'network' ? 'Main picture' : 'Network') : offered[0]?.title,
+    other: isPanel ? (main !== 'network' ? 'Main picture' : 'Network') : offered[0]?.title,
     swap: () => setChosen({ stopIndex, isPanel: !isPanel }),
   };
 }

@@ -6,6 +6,7 @@ import type { TokenLook } from '../../shared/node/token.ts';
 import type { BothRuns, RunEnding } from '../../shared/subject/both-runs.ts';
 import { Cell } from '../../shared/value/Cell.tsx';
 import { cellShapeOf } from '../../shared/value/cell-shape.ts';
+import { EndingBoard } from './EndingBoard.tsx';
 import { type BothRunsLayout, differsFromPrevious, labelSpans, layoutOf, NODE } from './layout.ts';
 import './view.css';
 
@@ -74,7 +75,9 @@ function Ending({ run, fontSize, column, firstEpoch, portraitOf }: EndingProps):
 export function BothRunsView({ picture, ...look }: BothRunsViewProps): ReactElement {
   const root = useRef<HTMLDivElement>(null);
   const size = useSize(root);
-  const layout = size && layoutOf(picture, size);
+  const hasBoards = picture.runs.every(({ ledger }) => ledger);
+  const layout = size && !hasBoards ? layoutOf(picture, size) : undefined;
+  const half = size && { ...size, width: Math.floor(size.width / picture.runs.length) };
   return (
     <div
       ref={root}
@@ -83,6 +86,11 @@ export function BothRunsView({ picture, ...look }: BothRunsViewProps): ReactElem
       style={{ fontSize: layout?.fontSize }}
     >
       {layout && picture.runs.map((run, i) => <Ending key={i} {...layout} {...look} run={run} />)}
+      {hasBoards &&
+        half &&
+        picture.runs.map((run, i) => (
+          <EndingBoard key={i} run={run} size={half} firstEpoch={look.firstEpoch} />
+        ))}
     </div>
   );
 }

@@ -57,11 +57,6 @@ export function legendOf(
       ['down', 'Down', 'It has crashed, and keeps only what is on its disk.'],
       decides && ['client', 'Client', 'It sends commands and waits for the replies.'],
       phases && ['traitor', 'Byzantine node', 'A dagger marks it, and any message that it has forged.'],
-      ledger && [
-        'card',
-        'Acceptor',
-        'Its card shows its promise and what it has accepted. Green means that the value is chosen.',
-      ],
     ]),
     section('The network', [
       [
@@ -86,6 +81,25 @@ export function legendOf(
         'The sequence diagram marks a timeout, a decision and a violation.',
       ],
     ]),
+    section(
+      'Ballots',
+      ledger
+        ? [
+            [
+              'promise',
+              'Promise',
+              'The acceptor rejects the lower ballots, which are striped. A dot means that the proposer has counted it.',
+            ],
+            ['vote', 'Vote', 'An acceptor stores only its latest vote. One that it has overwritten fades.'],
+            [
+              'chosen',
+              'Chosen',
+              'A quorum has accepted the value in this ballot, even if no node knows that yet.',
+            ],
+            ['adoption', 'Adoption', 'The highest vote that is reported to a proposer becomes its proposal.'],
+          ]
+        : [],
+    ),
     section(chains ? 'Chains' : 'Logs', [
       chains && [
         'entry',

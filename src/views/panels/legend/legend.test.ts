@@ -19,6 +19,6 @@ it('adds to the marks of every protocol only those that this one has', () => {
   const added = (parts: Parts): readonly string[] =>
     explained(parts).filter((mark) => !common.includes(mark));
   expect(common).toHaveLength(10);
-  expect(added({ logs: false, ledger: true })).toEqual(['card']);
+  expect(added({ logs: false, ledger: true })).toEqual(['promise', 'vote', 'chosen', 'adoption']);
   expect(added({ logs: true, ledger: false })).toEqual(['entry', 'committed', 'known', 'broken']);
 });

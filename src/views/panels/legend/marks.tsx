@@ -1,6 +1,9 @@
 /** A sample of each mark, drawn by the component that draws it in the figures. Lengths are in px. */
 import type { CSSProperties, ReactElement } from 'react';
 import { still } from '../../../simulator/timeline/playhead.ts';
+import { Ballots } from '../../shared/ballots/Ballots.tsx';
+import type { ColumnShape, VoteShape } from '../../shared/ballots/column-shape.ts';
+import type { BallotsDisplay } from '../../shared/ballots/display.ts';
 import { NoteColumn } from '../../shared/logs/NoteColumn.tsx';
 import { Ring } from '../../shared/node/Ring.tsx';
 import { MARK_SYMBOLS } from '../../shared/drawing/Symbols.tsx';
@@ -36,16 +39,15 @@ const node = (look: Partial<TokenLook> = {}): ReactElement => (
 );
 
 /** The parts of a node that only the network draws. */
-const onNode = (classes: string, children: ReactElement, radius = RADIUS - 3): ReactElement => (
+const onNode = (children: ReactElement): ReactElement => (
   <div className="network">
     <div
-      className={`node ${classes}`}
+      className="node"
       style={
         {
           left: CENTER.x,
           top: CENTER.y,
-          '--r': `${radius}px`,
-          '--half': '28px',
+          '--r': `${RADIUS - 3}px`,
           ...hueStyle(HUE),
         } as CSSProperties
       }
@@ -89,13 +91,39 @@ const entries = (text: string, ...marks: readonly NonNullable<CellShape['marks']
   />
 );
 
+const column = (left: number, kind: VoteShape['kind'], y = CENTER.y): ColumnShape => ({
+  ...{ key: String(left), kind: 'narrow', number: 2, left, width: 40, x: 20, cellWidth: 36, hue: HUE },
+  ...{ title: '', by: '', phases: [], proposal: undefined, outcome: undefined, outlines: [] },
+  votes: [
+    {
+      node: '',
+      kind,
+      x: 20,
+      y,
+      isUnheard: false,
+      cell: { ...cellIn({ text: 'cat' }, { width: 36, height: 26 }, { fontSize: 14 }), hue: HUE },
+    },
+  ],
+});
+
+/** Parts of a ballot board that has neither heads nor paper. */
+const ballots = (parts: Partial<BallotsDisplay>): ReactElement => (
+  <Ballots
+    display={{
+      frame: { left: 0, right: WIDTH, top: 0, head: 0, rowHeight: HEIGHT, start: 2 },
+      ...{ bottom: 0, right: WIDTH, barHeight: 20 },
+      ...{ columns: [], feet: [], promises: [], quorums: [], adoptions: [], ...parts },
+    }}
+  />
+);
+
 const MEMBERS = ['S1', 'S2', 'S3'];
 
 /** The marks by name. */
 export const marks = {
   server: (
     <>
-      {onNode('', <Ring startedAt={-3} dueAt={7} heldSince={undefined} playhead={AT_REST} bar={false} />)}
+      {onNode(<Ring startedAt={-3} dueAt={7} heldSince={undefined} playhead={AT_REST} bar={false} />)}
       {node()}
     </>
   ),
@@ -104,14 +132,6 @@ export const marks = {
   down: node({ up: false }),
   client: node({ id: 'C1', mark: 'client', isClient: true, hue: hueOfTone('gold') }),
   traitor: node({ mark: 'mask' }),
-  card: onNode(
-    'node-card node-decided',
-    <span className="node-body node-face">
-      <b>A1</b>
-      <span className="card-line card-strong">cat</span>
-    </span>,
-    24,
-  ),
   message: (
     <div className="flights">
       {message(
@@ -163,6 +183,26 @@ export const marks = {
       ))}
     </svg>
   ),
+  promise: ballots({
+    promises: [{ node: '', y: CENTER.y, width: 80, closed: 44, hue: HUE, label: '2', isUnheard: false }],
+  }),
+  vote: ballots({ columns: [column(2, 'overwritten'), column(46, 'stored')] }),
+  chosen: ballots({
+    columns: [{ ...column(24, 'stored'), outcome: 'chosen', outlines: [{ top: 9, height: 38 }] }],
+  }),
+  adoption: ballots({
+    columns: [column(2, 'stored', 40), column(46, 'stored', 14)],
+    adoptions: [
+      {
+        path: [
+          { x: 16, y: 27 },
+          { x: 16, y: 14 },
+          { x: 47, y: 14 },
+        ],
+        isIgnored: false,
+      },
+    ],
+  }),
   entry: entries('X=5', []),
   committed: entries('X=5', ['committed']),
   known: entries('X=5', ['known']),

@@ -33,6 +33,8 @@ export interface Rows {
   readonly span: readonly [from: number, to: number];
   /** The nodes stand side by side, so the lines are upright. */
   readonly isUpright?: boolean | undefined;
+  /** Other nodes stand above the rows, so a line across the rows separates something too. */
+  readonly isOpen?: boolean;
   /** The sides of a partition, if each side's rows stand together. A node that is dragged to another side joins it. */
   readonly sides?: Groups | undefined;
 }
@@ -166,7 +168,8 @@ function asJoin(stroke: Stroke, { rows }: Surface, node: NodeId): Gesture | unde
 }
 
 function asLine(stroke: Stroke, surface: Surface): Gesture {
-  if (surface.rows) return betweenRows(stroke, surface, surface.rows);
+  const between = surface.rows && betweenRows(stroke, surface, surface.rows);
+  if (between && (between !== NONE || !surface.rows?.isOpen)) return between;
   const line = extended(stroke);
   const [first] = surface.places.values();
   const groups = split(surface, (at) => separates(line, first!.at, at));

@@ -1,5 +1,5 @@
 /** The ends of two runs, each reduced to a row of nodes with the one value that matters. */
-import type { ValueCell } from '../../../engine/view-model.ts';
+import type { Ledger, ValueCell } from '../../../engine/view-model.ts';
 import type { TokenLook } from '../node/token.ts';
 
 export interface EndingColumn {
@@ -14,6 +14,8 @@ export interface EndingColumn {
 export interface RunEnding {
   readonly title: string;
   readonly columns: readonly EndingColumn[];
+  /** The ballots, which are drawn instead of the columns. */
+  readonly ledger?: Ledger | undefined;
   readonly isBroken: boolean;
   /** Names the harm or its cure. */
   readonly verdict: string;

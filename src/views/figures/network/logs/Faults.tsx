@@ -1,19 +1,19 @@
 /** Draws what is wrong with the network beside the logs, and lets the reader cut, rejoin and heal it. */
 import { type ReactElement, type RefObject, useEffect, useState } from 'react';
-import { linksBetween } from '../../../../engine/action.ts';
 import type { NodeId } from '../../../../engine/world.ts';
 import { linkAt } from '../../../shared/input/link-at.ts';
 import type { NetworkProps } from '../../../shared/input/network-input.ts';
 import type { Selection } from '../../../shared/input/selection.ts';
-import { cutBetween } from '../../../shared/partition/cuts.ts';
+import { joinActions } from '../../../shared/partition/join.ts';
 import { rowLine, type Rows } from '../../../shared/partition/gesture.ts';
 import { HealButton } from '../../../shared/partition/HealButton.tsx';
 import { boundariesOf } from '../../../shared/partition/row-cuts.ts';
 import { Strokes } from '../../../shared/partition/Strokes.tsx';
 import { useMarks } from '../../../shared/subject/marks.ts';
+import type { LinkState } from '../link-state.ts';
 import { Losses } from '../Losses.tsx';
 import type { ArcFigure } from './arcs.ts';
-import { type ArcLink, linksOf } from './broken-links.ts';
+import { linksOf } from './broken-links.ts';
 import type { LogsDisplay } from './display.ts';
 import { Links } from './Links.tsx';
 
@@ -85,13 +85,7 @@ export function Faults(props: Props): ReactElement {
       ...servers,
       ...clients.flatMap(([id, reached]) => (reached.some((i) => groups[i] === servers) ? id : [])),
     ];
-    const rest = world.setup.cluster.ids.filter(
-      (id) => id !== node && !side.includes(id) && cutBetween(world, node, id) !== 'both',
-    );
-    onAct(...(rest.length > 0 ? [{ kind: 'cut', links: linksBetween([node], rest) } as const] : []), {
-      kind: 'heal',
-      links: linksBetween([node], side),
-    });
+    onAct(...joinActions(world, node, side));
   };
   const canHeal =
     onPartition &&
@@ -105,7 +99,7 @@ export function Faults(props: Props): ReactElement {
         {...{ root, world, rows, guide, onPartition }}
         onJoin={join}
         onPress={(at) => {
-          const nearestOf = (some: readonly Pick<ArcLink, 'from' | 'to'>[]): Selection | undefined =>
+          const nearestOf = (some: readonly Pick<LinkState, 'from' | 'to'>[]): Selection | undefined =>
             linkAt(
               some.map(({ from, to }) => ({ from, to, line: figure.pathOf(from, to) })),
               at,

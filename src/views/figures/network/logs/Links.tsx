@@ -5,14 +5,14 @@ import { pathThrough } from '../../../shared/drawing/geometry.ts';
 import { memoByShape } from '../../../shared/drawing/memo.ts';
 import { LinkGap } from '../../../shared/partition/LinkGap.tsx';
 import { RowDivider } from '../../../shared/partition/RowDivider.tsx';
+import type { LinkState } from '../link-state.ts';
 import type { ArcFigure } from './arcs.ts';
-import type { ArcLink } from './broken-links.ts';
 import type { LogsLayout } from './layout.ts';
 
 interface LinksProps {
   readonly layout: LogsLayout;
   readonly figure: ArcFigure;
-  readonly links: readonly ArcLink[];
+  readonly links: readonly LinkState[];
   /** The ends of the selected link. */
   readonly selected: readonly NodeId[];
   /** Where the partition lines end. */
