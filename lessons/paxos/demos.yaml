@@ -9,7 +9,7 @@
     - howdy
     - howdy/propose-cat:
         headline: Start afresh with Paxos. In **phase 1**, P1 opens ballot 1 with a **Prepare**, which names no pet.
-        figure: [Prepare from P1 "ballot 1"]
+        figure: [Prepare from P1]
     - howdy/promises: Each acceptor **promises** to reject all lower ballots, and reports its latest vote. None has voted yet.
     - accepted
     - accepted/ask-accepted: P1 would have to adopt a reported pet. With none, **phase 2** sends its cat in an **Accept**.
@@ -45,14 +45,14 @@
   setup: Paxos picks one pet, in numbered **ballots**. A majority of **acceptors** votes for P1's cat (`cat @ 1`), so it is **chosen**.
   stops:
     - promise/crash-p1:
-        figure: [Accept P1 -> A1 A2 "cat @ 1"]
+        figure: [Accept P1 -> A1 A2]
     - promise/deliver-prepare:
         headline: Another **proposer**, P2, sends **Prepare**. A2's **Promise** reports the cat, but suppose that P2 proposes a dog.
-        figure: [Promise A2 -> P2 "cat @ 1", Promise A3 -> P2 "nothing", P2 "proposes the dog anyway"]
+        figure: [Promise A2 A3 -> P2]
     - promise/two-pets
     - bound/ask-bound:
         headline: Start again, with a correct P2 that wants a dog. This time, only A2 accepted the cat.
-        figure: [Promise A2 -> P2 "cat @ 1", Promise A3 -> P2 "nothing"]
+        figure: [view of P2, Promise A2 A3 -> P2]
     - bound/adopt
     - bound/overlap
     - forbids/attack: So far, a Promise only reports. Now P2 proposes a dog unless it hears of a cat.
@@ -61,7 +61,7 @@
   show: [network]
   question: bound
   notes:
-    bound/adopt: 'Students often object that the cat was obviously not chosen. Cover A1: P2 has no reply from it.'
+    bound/adopt: 'Students often object that the cat was obviously not chosen. Point at the dimmed row: P2 has no reply from A1.'
   cover: promise/deliver-prepare
   names: already chosen, conflicting choices, Paxos is safe, Paxos safety, Paxos example, proposer failure, proposer crash, P2c, adopt, value selection, choosing a value
   phrases: already chosen, previous value, highest numbered, same value, new proposer, existing value, already accepted, adopt, chosen, previously accepted, highest ballot, re-propose, highest proposal
@@ -72,7 +72,7 @@
     before: [A2 "only vote"]
     do: [propose dog by P2, drop Prepare P2->A2, prepare P2 with A1 A3, accept P2 with A1 A3, drop all]
     outcome: A majority reports nothing, so ballot 1 chose nothing. P2 is free to propose its dog.
-    after: [Promise A1 A3 -> P2 "reported nothing"]
+    after: [Promise A1 A3 -> P2]
     check: [dog is chosen, not cat is chosen, Agreement]
 
 - id: dueling-proposers
@@ -83,26 +83,26 @@
   stops:
     - three/problem
     - three/propose-cat:
-        headline: Once a majority (outlined) has promised ballot 1, P1 asks the acceptors to accept its cat.
-        figure: [Accept from P1 "Accept cat"]
+        headline: Once a majority has promised ballot 1, P1 asks the acceptors to accept its cat.
+        figure: [Accept from P1]
     - three/propose-dog:
         figure:
-          - 'Accept P1 -> A1 "cat: slow"'
-          - Prepare from P2 "Prepare 2"
+          - 'Accept P1 -> A1 "slow"'
+          - Prepare from P2
     - three/run-until:
         headline: The acceptors have promised ballot 2, so they reject the cat. Ballot 2 **preempts** ballot 1.
         figure:
-          - 'Nack to P1 "no: promised 2"'
+          - Nack to P1
     - again/attack
     - again/run-until-2:
         headline: Each ballot spoils the one before. This **livelock** can last forever, so Paxos cannot guarantee **termination**.
         figure:
-          - Prepare P2 -> A2 "Prepare 4"
-          - 'Nack A2 -> P1 "no: promised 4"'
+          - Prepare P2 -> A2
+          - Nack A2 -> P1
     - again/answer-fix
     - leader/back-off:
         headline: 'Instead, P1 pauses for a random time, and the dog is chosen in ballot 4: `dog @ 4`.'
-        figure: [Accept from P2 "Accept dog", P1 "pauses"]
+        figure: [Accept from P2, P1 "pauses"]
   question: fix
   why: The promise would become a lock, which a crashed proposer never releases. An acceptor cannot tell a crashed proposer from a slow one, so it would wait forever.
   notes:
@@ -117,9 +117,8 @@
     do: [drop all, retry P1, prepare P1 with A1 A2 A3, accept P1 with A1 A2 A3]
     outcome: The promises report the dog, so P1 proposes it too. Duels cost time, but never safety.
     after:
-      - Promise A1 -> P1 "I accepted the dog"
-      - Accept P1 -> A2 A3 "Accept dog"
-      - P1 "adopts the dog"
+      - Promise A1 -> P1
+      - Accept P1 -> A2 A3
     check: [P1 proposes dog, dog is chosen at 5, Agreement]
 
 - id: multi-paxos
