@@ -1,11 +1,10 @@
 /** Rendering cost of the built site during playback and seeks. `npm run size` measures its download size. */
 import { existsSync } from 'node:fs';
-import { type Browser, type CDPSession, chromium, type Page } from '@playwright/test';
-import { preview, type PreviewServer } from 'vite';
-import { findChromium } from '../tools/browser/chromium.mjs';
+import type { Browser, CDPSession, Page } from '@playwright/test';
 import { countFrames } from './frames.ts';
 import { type Figure, median, report } from './measure.ts';
 import { RAFTSCOPE } from './raftscope.ts';
+import { serve, withSites } from './sites.ts';
 
 /** Long enough for several requests of the workload, whose phases differ in cost. */
 const PLAYED_MS = 15_000;
@@ -176,32 +175,7 @@ async function play(browser: Browser, program: Program, slower: number): Promise
   };
 }
 
-if (!existsSync('dist/index.html')) {
-  console.error('There is no dist/ to measure: run `npm run build` first.');
-  process.exit(1);
-}
-const servers: PreviewServer[] = [];
-
-/** Serves a folder and returns its URL. */
-async function serve(folder: string): Promise<string> {
-  const server = await preview({
-    configFile: false,
-    root: folder,
-    build: { outDir: '.' },
-    preview: { port: 0, strictPort: false, host: '127.0.0.1' },
-    logLevel: 'error',
-  });
-  servers.push(server);
-  return server.resolvedUrls!.local[0]!;
-}
-
-const browser = await chromium.launch({
-  executablePath: findChromium(),
-  args: ['--disable-gpu', ...(process.getuid?.() === 0 ? ['--no-sandbox'] : [])],
-});
-try {
-  const address = await serve('dist');
-  const baseline = process.env.PARLEY_BASELINE && (await serve(process.env.PARLEY_BASELINE));
+await withSites(async (browser, address, baseline) => {
   /** Without `picture`, the lab keeps the one with which it opens. */
   const lab = (scenario: string, picture?: string): Program => ({
     address: `${address}#/lab/${scenario}`,
@@ -278,10 +252,14 @@ try {
     await measure('Raft, network', { ...lab('raft/five', 'Network'), seeks: true }, 1);
     await measure('Raft, sequence', lab('raft/five', 'Sequence'), 1);
   }
+  await measure('Paxos, a duel', { ...lab('paxos/duellists'), seeks: true }, 1);
+  if (!IS_QUICK)
+    await measure(
+      'Paxos, a duel with nine acceptors',
+      { ...lab('paxos/duellists?o=acceptor:9'), seeks: true },
+      1,
+    );
   await measure('PBFT, network', { ...lab('pbft/seven', 'Network'), seeks: true }, 1);
   await measure('PBFT, sequence', { ...lab('pbft/seven', 'Sequence'), seeks: true }, 1);
   report(figures);
-} finally {
-  await browser.close();
-  for (const server of servers) await server.close();
-}
+});
