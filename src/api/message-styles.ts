@@ -16,27 +16,16 @@ const messageTypesOf = ({ kinds }: Pick<Protocol, 'kinds'>): readonly string[] =
   ),
 ];
 
-const prefixOf = (name: string, length: number): string => Array.from(name).slice(0, length).join('');
+const wordsOf = (name: string): readonly string[] => name.split(/[\s_-]+|(?<=\p{Ll})(?=\p{Lu})/u);
 
-/** `RV` for RequestVote, REQUEST_VOTE and request-vote. */
-const initialsOf = (name: string): string =>
-  name
-    .split(/[\s_-]+|(?<=\p{Ll})(?=\p{Lu})/u)
-    .map((word) => prefixOf(word, 1).toUpperCase())
-    .join('');
-
-/** Abbreviates each name to its first letter, its initials or its shortest prefix: the first that no other shares. */
-export function glyphsOf(names: readonly string[]): readonly string[] {
-  const glyphs = names.map((name, i) => {
-    const prefixes = Array.from(name, (_, n) => (one: string) => prefixOf(one, n + 1));
-    const abbreviate = prefixes
-      .toSpliced(1, 0, initialsOf)
-      .find((short) => names.every((other, j) => i === j || short(other) !== short(name)));
-    return abbreviate?.(name) ?? name;
-  });
-  // One name's initials can be another's prefix.
-  return glyphs.map((glyph, i) => (glyphs.indexOf(glyph) === glyphs.lastIndexOf(glyph) ? glyph : names[i]!));
-}
+/** Shortens each name to the shortest of its words that no other name has, if there is one. */
+export const glyphsOf = (names: readonly string[]): readonly string[] =>
+  names.map(
+    (name, i) =>
+      wordsOf(name)
+        .filter((word) => word !== '' && names.every((other, j) => i === j || !wordsOf(other).includes(word)))
+        .sort((a, b) => a.length - b.length)[0] ?? name,
+  );
 
 /** Improves the default display of messages. A type that no rule names keeps its whole name as its glyph. */
 export function styledMessages(

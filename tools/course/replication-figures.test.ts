@@ -107,7 +107,7 @@ describe('VR', () => {
   it('tells the current nonce from that of old responses', () => {
     const lessonPlayer = at('vr-back-from-nothing/nonce', 1);
     expect(displayOf(lessonPlayer, 'S3').tag).toBe('nonce 3');
-    expect(glyphsOf(lessonPlayer, 'RecoveryResponse')).toEqual(['RR2', 'RR2']);
+    expect(glyphsOf(lessonPlayer, 'RecoveryResponse')).toEqual(['reply 2', 'reply 2']);
   });
 
   it('shows when a replaced replica shuts down', () => {

@@ -100,17 +100,19 @@ describe('the default drawing', () => {
     const displays = play(tendermint, [...INPUTS, 'settle']).branch.moments.flatMap(({ world }) =>
       world.inFlight.map((message) => tendermint.viewModel.messageDisplay(message, world)),
     );
-    expect(new Set(displays.map(({ glyph }) => glyph))).toEqual(new Set(['Pro', 'Prev', 'Prec']));
+    expect(new Set(displays.map(({ glyph }) => glyph))).toEqual(
+      new Set(['Proposal', 'Prevote', 'Precommit']),
+    );
     expect(new Set(displays.map(({ tone }) => hueOfTone(tone).ink)).size).toBe(3);
   });
 
   it.each([
-    ['Update Ack', 'U A'],
-    ['RequestVote RequestVoteReply Reply', 'RV RVR R'],
-    ['Prepare PrepareOk Promise', 'Prepare PO Pro'],
-    ['PRE-PREPARE PREPARE', 'PP P'],
-    ['AB_X ABORT ACK', 'AX ABO AC'],
-  ])('abbreviates %s', (names, glyphs) => {
+    ['Update Ack', 'Update Ack'],
+    ['RequestVote AppendEntries', 'Vote Append'],
+    ['Prepare PrepareOk Promise', 'Prepare Ok Promise'],
+    ['RequestVote RequestVoteReply Reply', 'RequestVote RequestVoteReply Reply'],
+    ['START_VIEW VIEW-CHANGE', 'START CHANGE'],
+  ])('shortens %s', (names, glyphs) => {
     expect(glyphsOf(names.split(' ')).join(' ')).toBe(glyphs);
   });
 });

@@ -93,7 +93,7 @@ function PuzzleTask({ puzzle, loaded }: LoadedPuzzle): ReactElement {
             <p className="prose-text">
               <InlineText text={puzzle.story} />
             </p>
-            <p className="puzzle-goal">
+            <p className="puzzle-goal pinned-goal">
               <InlineText text={lesson.task!.text} />
             </p>
           </>

@@ -2,7 +2,7 @@
 import type { Moment } from '../../simulator/timeline/timeline.ts';
 import { revealPicture } from '../workbench/reveal-picture.ts';
 import { unreadStore } from './read-on.ts';
-import { boxOf, MARGIN, textOfStop, textWindowOf } from './text-window.ts';
+import { boxOf, goalAbove, MARGIN, textOfStop, textWindowOf } from './text-window.ts';
 import { noteSight, type TextSeen, scrollToUnread } from './unread-text.ts';
 
 /** After any of these the reader controls the scroll position. */
@@ -23,7 +23,7 @@ function scrollToStop(article: Element, reading: TextSeen, isNewStep: boolean): 
   const marked = blocks.filter((block) => block.matches('[data-current]'));
   const first = marked[0] ?? blocks.at(-1);
   if (!first) return;
-  const offsetOf = (element: Element): number => boxOf(element).top - top - MARGIN;
+  const offsetOf = (element: Element): number => boxOf(element).top - top - goalAbove(element) - MARGIN;
   const showing = (end: number) => (offset: number) => end + MARGIN - offset <= bottom + 1;
   const last = marked.at(-1) ?? first;
   const textEnd = Math.max(...[last, ...textOfStop(article)].map((part) => boxOf(part).bottom));
@@ -101,7 +101,9 @@ export function followStop(
     frame = requestAnimationFrame(isEarly ? observe : look);
   });
   const main = article.closest('main');
-  const parts = [article, article.parentElement, main, main?.querySelector('.workbench-violations')];
+  // The bar above the picture grows when its buttons have loaded.
+  const bars = main?.querySelectorAll('.figure-bar, .workbench-violations') ?? [];
+  const parts = [article, article.parentElement, main, ...bars];
   const observe = (): void => parts.forEach((part) => part && observer.observe(part));
   observe();
   const listening = new AbortController();

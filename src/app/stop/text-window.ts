@@ -36,6 +36,15 @@ export function textWindowOf(article: Element): TextWindow {
   return { scroller: document.documentElement, top, bottom, pictureEnd };
 }
 
+/** How much of the window's top a challenge's pinned goal takes from a part that follows it, in px. */
+export function goalAbove(part: Element): number {
+  const goal = part.closest('.lesson-scroll')?.querySelector('.pinned-goal');
+  return goal?.compareDocumentPosition(part) === Node.DOCUMENT_POSITION_FOLLOWING &&
+    getComputedStyle(goal).position === 'sticky'
+    ? boxOf(goal).height
+    : 0;
+}
+
 /** In reading order. Folded notes, the algorithm and a challenge's buttons are there to be looked up, and do not count. */
 export const textOfStop = (article: Element): readonly Element[] =>
   [

@@ -1,7 +1,7 @@
 /** Remembers which text has been on screen, and scrolls to the rest. */
 import { prefersReducedMotion } from '../../views/ui/reduced-motion.ts';
 import { unreadStore } from './read-on.ts';
-import { boxOf, MARGIN, textOfStop, textWindowOf } from './text-window.ts';
+import { boxOf, goalAbove, MARGIN, textOfStop, textWindowOf } from './text-window.ts';
 
 /** This many px at the edge of a piece hold no letters. */
 const SLACK = 4;
@@ -17,7 +17,9 @@ export function noteSight(article: Element, reading: TextSeen, offset = 0): Elem
   const unread = textOfStop(article).filter((piece) => {
     const { y, height } = boxOf(piece);
     let read = (reading.get(piece.textContent) ?? 0) * height;
-    if (y + read + SLACK >= top + offset) read = Math.max(read, bottom + offset - y);
+    // A pinned goal stays where it is.
+    const start = piece.closest('.pinned-goal') ? top : top + goalAbove(piece) + offset;
+    if (y + read + SLACK >= start) read = Math.max(read, bottom + offset - y);
     reading.set(piece.textContent, read + SLACK >= height ? 1 : read / height);
     return read + SLACK < height;
   });
@@ -31,7 +33,8 @@ export function noteSight(article: Element, reading: TextSeen, offset = 0): Elem
 export function scrollToUnread(article: Element, reading: TextSeen): boolean {
   const piece = noteSight(article, reading);
   if (!piece) return false;
-  const { scroller, top, bottom } = textWindowOf(article);
+  const { scroller, top: edge, bottom } = textWindowOf(article);
+  const top = edge + goalAbove(piece);
   const { y, height } = boxOf(piece);
   const read = height + MARGIN > bottom - top ? reading.get(piece.textContent)! * height - OVERLAP : 0;
   const toStart = y + Math.max(0, read) - MARGIN - top;

@@ -119,7 +119,12 @@ function Game({
             {introduction?.label ?? 'Your turn'}
             {best !== undefined && ` · solved in ${plural(best, 'move')}`}
           </p>
-          <h1 id={heading} lang={lesson.lang} ref={takeHeldFocus}>
+          <h1
+            id={heading}
+            className={introduction ? undefined : 'pinned-goal'}
+            lang={lesson.lang}
+            ref={takeHeldFocus}
+          >
             {introduction?.title ?? <InlineText text={task.text} />}
           </h1>
           {introduction?.text ??

@@ -88,7 +88,7 @@ export interface NodeDisplay {
 export interface MessageDisplay {
   /** One or two words: `Append 6`, `✓ match 7`, `✕ no entry 6·t4`. */
   readonly label: string;
-  /** Replaces the label when space is short: `♥`, `?`, `✓`, `✕`, `+`. */
+  /** Replaces the label when space is short: a word such as `vote?`, or a sign such as `♥` or `✓`. */
   readonly glyph: string;
   /** The values that it carries. Its token is drawn as the last of these cells that fit. */
   readonly cells?: readonly ValueCell[];

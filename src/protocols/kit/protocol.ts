@@ -58,7 +58,7 @@ function defaultViewModel({
       const label = `${type} ${content}`.trim();
       return {
         label,
-        glyph: type.charAt(0),
+        glyph: type,
         shape: content ? 'request' : 'success',
         tone: content ? 'accent' : 'ok',
         ...(isRefusal?.(message) && { shape: 'refusal', tone: 'bad' }),

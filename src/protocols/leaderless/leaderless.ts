@@ -61,7 +61,7 @@ const MESSAGES: MessageTable<LeaderlessBody> = {
   },
   Back: ({ value, ballot }) => ({
     subject: value,
-    glyph: 'av',
+    glyph: '2av',
     tone: 'accent',
     contents: `${value} in ballot ${ballot}`,
   }),

@@ -12,7 +12,7 @@ const MESSAGES: MessageTable<PaxosBody> = {
   Prepare: ({ ballot, from }) => ({
     label: `Prepare ${ballot} · slots ${from}+`,
     face: `Prepare ${ballot}`,
-    glyph: 'P',
+    glyph: 'prepare',
     says: `promise ballot ${ballot}, and report what you have accepted from slot ${from} onward.`,
   }),
   Promise({ reports, ballot }) {
@@ -25,7 +25,7 @@ const MESSAGES: MessageTable<PaxosBody> = {
         epoch: report.ballot,
         text: report.entry.command,
       })),
-      glyph: 'P✓',
+      glyph: 'promise',
       shape: 'success',
       says: `I will accept no ballot below ${ballot}; ${slots.length > 0 ? `I report values in ${slotsInWords(slots)}` : 'I have nothing to report'}.`,
     };
@@ -33,13 +33,13 @@ const MESSAGES: MessageTable<PaxosBody> = {
   Accept: ({ slot, entry, ballot, firstUnchosen }) => ({
     label: `Accept slot ${slot}: ${entry.command}`,
     cells: [{ index: slot, epoch: ballot, text: entry.command }],
-    glyph: 'A',
+    glyph: 'accept',
     says: `accept ${entry.command} for slot ${slot} in ballot ${ballot}; my first unchosen slot is ${firstUnchosen}.`,
   }),
   Accepted: ({ slot, entry, ballot }) => ({
     label: `Accepted slot ${slot}`,
     face: '✓',
-    glyph: 'A✓',
+    glyph: 'accepted',
     shape: 'success',
     says: `I have accepted ${entry.command} for slot ${slot} in ballot ${ballot}.`,
   }),
@@ -57,7 +57,7 @@ const MESSAGES: MessageTable<PaxosBody> = {
   }),
   Learn: ({ from, to }) => ({
     label: `Learn ${range(from, to)}`,
-    glyph: '★?',
+    glyph: 'chosen?',
     says: `what was chosen in ${range(from, to)}?`,
   }),
   Decided({ values }) {
@@ -65,7 +65,7 @@ const MESSAGES: MessageTable<PaxosBody> = {
     return {
       cells: values.map(({ slot, ballot, entry }) => ({ index: slot, epoch: ballot, text: entry.command })),
       label: `Decided ${range(slots[0]!, slots.at(-1)!)}`,
-      glyph: '★',
+      glyph: 'chosen',
       shape: 'success',
       tone: 'plain',
       says: `here are the chosen values for ${slotsInWords(slots)}.`,

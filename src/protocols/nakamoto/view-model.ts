@@ -61,10 +61,10 @@ export const viewModel: OwnViewModel = {
   }),
   messageDisplay: messageDisplayFrom<Message>({
     Payment: ({ payee }) => ({ glyph: '$', label: `Pay ${payee}`, tone: 'accent', contents: `to ${payee}` }),
-    Block: ({ chain }) => ({ ...chainDisplay(chain), glyph: 'B' }),
+    Block: ({ chain }) => ({ ...chainDisplay(chain), glyph: 'block' }),
     Relay: ({ chain }, message, world) => ({
       ...chainDisplay(chain),
-      glyph: 'R',
+      glyph: 'relay',
       isRedundant: comesTooLate(message, chain, world),
     }),
   }),

@@ -29,13 +29,13 @@ const UNCOLORED = ['PreVote', 'PreVoteReply', 'ReadIndex', 'ReadIndexReply'];
 
 const MESSAGES: MessageTable<RaftBody> = {
   RequestVote: ({ term, lastLogIndex, lastLogTerm }) => ({
-    glyph: 'RV',
+    glyph: 'vote?',
     says: `RequestVote, term ${term}, lastLogIndex ${lastLogIndex}, lastLogTerm ${lastLogTerm}.`,
   }),
   RequestVoteReply: ({ voteGranted, term }) =>
     voteGranted
-      ? { label: '✓ vote', glyph: 'V✓', shape: 'success', says: `vote granted, term ${term}.` }
-      : { label: '✕ denied', glyph: 'V✕', reasons: DENIALS, says: `vote denied, term ${term}.` },
+      ? { label: '✓ vote', glyph: 'vote', shape: 'success', says: `vote granted, term ${term}.` }
+      : { label: '✕ denied', glyph: 'no', reasons: DENIALS, says: `vote denied, term ${term}.` },
   AppendEntries({ term, prevLogIndex: prev, prevLogTerm, entries, leaderCommit }, { from }, world) {
     const key = `term ${term}, prevLogIndex ${indexText(prev)}, prevLogTerm ${prevLogTerm}, leaderCommit ${leaderCommit}`;
     if (entries.length === 0) {
@@ -58,7 +58,7 @@ const MESSAGES: MessageTable<RaftBody> = {
         .slice(-2)
         .map((cell) => cell.text)
         .join(', ')}`,
-      glyph: 'AE',
+      glyph: 'append',
       cells,
       contents,
       says: `AppendEntries ${subject}, ${key}.`,
@@ -70,7 +70,7 @@ const MESSAGES: MessageTable<RaftBody> = {
       return {
         label: body.match > 0 ? `✓ match ${body.match}` : '✓ OK',
         face: '✓',
-        glyph: 'A✓',
+        glyph: 'match',
         shape: 'success',
         says: `success, the log matches through ${body.match}.`,
       };
@@ -83,22 +83,27 @@ const MESSAGES: MessageTable<RaftBody> = {
     return {
       label,
       face: '✕',
-      glyph: 'A✕',
+      glyph: 'no match',
       reasons,
       says: `rejected, term ${term}, prevLogIndex ${prevLogIndex}.`,
     };
   },
   PreVote: ({ term, lastLogIndex, lastLogTerm }) => ({
-    glyph: 'PV',
+    glyph: 'pre-vote?',
     says: `PreVote, term ${term}, lastLogIndex ${lastLogIndex}, lastLogTerm ${lastLogTerm}.`,
   }),
   PreVoteReply: ({ granted, term }) =>
     granted
-      ? { label: '✓ pre-vote', glyph: 'P✓', shape: 'success', says: `pre-vote granted, term ${term}.` }
-      : { label: '✕ pre-vote', glyph: 'P✕', reasons: DENIALS, says: `pre-vote denied, term ${term}.` },
+      ? { label: '✓ pre-vote', glyph: 'pre-vote', shape: 'success', says: `pre-vote granted, term ${term}.` }
+      : {
+          label: '✕ pre-vote',
+          glyph: '✕ pre-vote',
+          reasons: DENIALS,
+          says: `pre-vote denied, term ${term}.`,
+        },
   InstallSnapshot: ({ offset, lastIncludedIndex, data, done }) => ({
     label: `InstallSnapshot${offset === 0 ? '' : ` +${offset}`}`,
-    glyph: 'IS',
+    glyph: 'snapshot',
     says: `InstallSnapshot through ${lastIncludedIndex}${data.length === 0 ? '' : `: ${data.map(([name, value]) => `${name}=${value}`).join(', ')}`}${done ? '' : '; more follows'}.`,
   }),
   InstallSnapshotReply({ done, lastIncludedIndex, offset, term }, message, world) {
@@ -108,25 +113,29 @@ const MESSAGES: MessageTable<RaftBody> = {
         label: isStale(nodeOf(world, message.to) as Server, term)
           ? `✕ snapshot: term ${term}`
           : '✕ nothing so far',
-        glyph: 'S✕',
+        glyph: '✕ snapshot',
         reasons,
         says: `snapshot rejected, term ${term}.`,
       };
     }
     return {
       label: done ? `✓ installed ${lastIncludedIndex}` : `✓ ${offset} so far`,
-      glyph: 'S✓',
+      glyph: done ? 'installed' : 'received',
       shape: 'success',
       says: done
         ? `snapshot installed through ${lastIncludedIndex}.`
         : `snapshot received up to offset ${offset}.`,
     };
   },
-  TimeoutNow: { glyph: 'TN', says: 'TimeoutNow, start an election.' },
-  ReadIndex: ({ client }) => ({ glyph: 'RI', contents: `for ${client}`, says: `ReadIndex for ${client}.` }),
+  TimeoutNow: { glyph: 'take over', says: 'TimeoutNow, start an election.' },
+  ReadIndex: ({ client }) => ({
+    glyph: 'index?',
+    contents: `for ${client}`,
+    says: `ReadIndex for ${client}.`,
+  }),
   ReadIndexReply: ({ index }) => ({
     label: `index ${index}`,
-    glyph: 'R✓',
+    glyph: 'index',
     shape: 'success',
     says: `the read index is ${index}.`,
   }),

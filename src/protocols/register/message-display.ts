@@ -12,7 +12,7 @@ export const registerNames = { Ask: 'Query', Told: 'Reply', Store: 'Update', Sto
 export const twoPhaseNames = { Done: 'Ack', Answer: 'Reply', patience: 'retry' };
 
 /** The glyph of each response that carries no value. */
-const RESPONSES: Readonly<Record<string, string>> = { OK: 'OK', Ack: '✓', Reply: '–', Advanced: 'A✓' };
+const RESPONSES: Readonly<Record<string, string>> = { OK: 'OK', Ack: '✓', Reply: '–', Advanced: 'Advanced' };
 
 /** `clock` is the protocol's word for a timestamp. */
 const displayWith =
@@ -32,8 +32,8 @@ const displayWith =
     if (name === 'Abort') return { ...text, glyph: '✕', shape: 'refusal', tone: 'bad' };
     const response = RESPONSES[name];
     return response
-      ? { ...text, glyph: value.charAt(0) || response, shape: 'success', tone: value ? toneOf(value) : 'ok' }
-      : { ...text, glyph: name.charAt(0), shape: 'request', tone: value ? toneOf(value) : 'plain' };
+      ? { ...text, glyph: value || response, shape: 'success', tone: value ? toneOf(value) : 'ok' }
+      : { ...text, glyph: name, shape: 'request', tone: value ? toneOf(value) : 'plain' };
   };
 
 export const registerMessageDisplay = displayWith(registerNames, 'timestamp');

@@ -75,7 +75,7 @@ function glyphOf(entries: readonly Entry[]): string {
   const words = entries.length === 1 ? entries.map(entryLabel) : [];
   return (
     words.flatMap((word) => [word, word.replace(/.*=/, '')]).find(({ length }) => length <= GLYPH_LENGTH) ??
-    'AE'
+    'append'
   );
 }
 
@@ -89,12 +89,12 @@ const MESSAGES: MessageTable<TangaroaBody> = {
   }),
   RequestVote: ({ term, lastIndex, lastTerm }) => ({
     subject: `t${term}`,
-    glyph: 'RV',
+    glyph: 'vote?',
     contents: `term ${term}, lastLogIndex ${lastIndex}, lastLogTerm ${lastTerm}`,
   }),
   Vote: ({ candidate, term }) => ({
     label: '✓ Vote',
-    glyph: 'V✓',
+    glyph: 'vote',
     shape: 'success',
     contents: `for ${candidate} in term ${term}`,
   }),
@@ -111,7 +111,11 @@ const MESSAGES: MessageTable<TangaroaBody> = {
       ? { label: `Append ${list}`, glyph: glyphOf(entries), cells, contents }
       : { label: '♥', glyph: '♥', shape: 'heartbeat', contents };
   },
-  Mismatch: { label: 'log mismatch', glyph: 'A✕', contents: 'the hash of the preceding entries differs' },
+  Mismatch: {
+    label: 'log mismatch',
+    glyph: 'no match',
+    contents: 'the hash of the preceding entries differs',
+  },
   Stored: ({ n, print }) => ({
     label: `Ack #${shortHash(print)}`,
     glyph: '#',

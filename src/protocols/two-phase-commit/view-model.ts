@@ -100,7 +100,12 @@ const nodeDisplay = (node: Member, world: World): NodeDisplay =>
   node.kind === 'coordinator' ? coordinatorDisplay(node, world) : participantDisplay(node, world);
 
 const MESSAGES: MessageTable<CommitBody> = {
-  Prepare: { label: 'prepare', glyph: 'P', tone: 'accent', says: 'prepare to commit, and vote yes or no.' },
+  Prepare: {
+    label: 'prepare',
+    glyph: 'prepare',
+    tone: 'accent',
+    says: 'prepare to commit, and vote yes or no.',
+  },
   Yes: {
     label: '✓ yes',
     glyph: '✓',
@@ -109,10 +114,10 @@ const MESSAGES: MessageTable<CommitBody> = {
     says: 'I vote yes, and have logged my vote.',
   },
   No: { label: '✕ no', glyph: '✕', says: 'I vote no, and have aborted.' },
-  Commit: { label: 'commit', glyph: 'C', tone: 'ok', says: 'the decision is commit.' },
-  Abort: { label: 'abort', glyph: 'A', tone: 'bad', says: 'the decision is abort.' },
+  Commit: { label: 'commit', glyph: 'commit', tone: 'ok', says: 'the decision is commit.' },
+  Abort: { label: 'abort', glyph: 'abort', tone: 'bad', says: 'the decision is abort.' },
   Ack: { label: 'ack', glyph: '·', shape: 'heartbeat', says: 'I acknowledge the decision.' },
-  Ask: { label: 'decision?', glyph: 'D?', tone: 'gold', says: 'I am in doubt. What is the decision?' },
+  Ask: { label: 'decision?', glyph: 'decision?', tone: 'gold', says: 'I am in doubt. What is the decision?' },
   Unsure: { label: 'in doubt', glyph: '–', shape: 'heartbeat', says: 'I am also in doubt.' },
 };
 

@@ -44,11 +44,12 @@ export function Challenge({ lessonPlayer, block, isCurrent }: ChallengeProps): R
   const { state } = taskWords(taskState, isDrawing);
   const list = listOf(lessonPlayer.lesson.id);
   const isOpen = state !== 'solved' && state !== 'replayed';
+  const isFresh = !hasMoves(player) || undefined;
   return (
     <>
       <div
-        className="challenge"
-        data-current={!hasMoves(player) || undefined}
+        className={isOpen ? 'challenge pinned-goal' : 'challenge'}
+        data-current={isFresh}
         data-step-problem={isUnsolved || undefined}
       >
         {state !== 'replayed' && (
@@ -58,8 +59,12 @@ export function Challenge({ lessonPlayer, block, isCurrent }: ChallengeProps): R
             className="task-goal"
           />
         )}
-        {isOpen && <Sentences of={[block.more]} lang={lang} className="task-more" />}
       </div>
+      {isOpen && block.more.length > 0 && (
+        <div className="challenge" data-current={isFresh}>
+          <Sentences of={[block.more]} lang={lang} className="task-more" />
+        </div>
+      )}
       <div className="challenge" data-current>
         <AttemptPanel {...{ player, taskState, isDrawing, lang }} rule={isGuarded(stage) && rule}>
           {state === 'solved' && !isGuarded(stage) && rule && (

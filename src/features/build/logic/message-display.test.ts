@@ -20,7 +20,7 @@ it.each([
   [{ type: 'Append', entries: [] }, { shape: 'heartbeat' }],
   [
     { type: 'Append', entries: [1] },
-    { shape: 'request', glyph: 'A' },
+    { shape: 'request', glyph: 'Append' },
   ],
 ])('draws %j', (body, expected) => {
   expect(display({ from: 'A', to: 'B', body } as unknown as Message, {} as World)).toMatchObject(expected);

@@ -44,7 +44,7 @@ export function messageDisplay({ handlers, timers }: Program, epoch: string): Vi
     return {
       ...common,
       label: type,
-      glyph: glyphs[requests.indexOf(type)] ?? type.charAt(0),
+      glyph: glyphs[requests.indexOf(type)] ?? type,
       shape: 'request',
       tone,
     };

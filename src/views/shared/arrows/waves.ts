@@ -15,11 +15,11 @@ export const waveName = (viewModel: ViewModel, { body }: Message, { glyph }: Mes
   glyph === '♥' ? 'heartbeat' : displayName(viewModel, body.type);
 
 /** A mere reply needs no name, and neither does a message whose words already say what it is. */
-export const needsName = (name: string, { text }: Wording): boolean =>
+export const needsName = (name: string, { text, isGlyph }: Wording): boolean =>
   name !== '' &&
   !/reply$/i.test(name) &&
   !` ${text} `.toLowerCase().includes(` ${name.toLowerCase()} `) &&
-  !/\p{L}{4}/u.test(text);
+  (isGlyph ?? !/\p{L}{4}/u.test(text));
 
 /**
  * Whether a message bears the name of its kind while it moves. Of a broadcast, that is the one which stays longest, unless

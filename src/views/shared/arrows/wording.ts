@@ -11,6 +11,8 @@ export interface Wording {
   readonly cells?: readonly CellShape[] | undefined;
   /** A name above them. */
   readonly title?: string | undefined;
+  /** It only stands in for the message's label. */
+  readonly isGlyph?: true;
 }
 
 export const inWords = ({ text, cells = [] }: Wording): string =>
@@ -20,15 +22,26 @@ export const inWords = ({ text, cells = [] }: Wording): string =>
 export const widthOf = ({ text, cells }: Wording, em = USUAL_FONTS.smallest): number =>
   Math.ceil(text ? textWidth(text, 'sans-measured', em) + 11 : 0) + (cells ? widthOfCells(cells) : 0);
 
-/** The first wording that is at most `room` px wide, or else the last. */
-export const fitting = (wordings: readonly Wording[], room: number): Wording =>
-  wordings.find((wording) => widthOf(wording) <= room) ?? wordings.at(-1)!;
+/** By this factor a word may exceed its room. A sign or a value always stays. */
+const OVERHANG = 1.7;
+
+/** The first wording that is at most `room` px wide, or else the narrowest. In a crowd, a word gives way to a dot. */
+export function fitting(wordings: readonly Wording[], room: number): Wording {
+  const found = wordings.find((wording) => widthOf(wording) <= room);
+  if (found) return found;
+  const narrowest = wordings.reduce((a, b) => (widthOf(a) < widthOf(b) ? a : b));
+  return /\p{L}{4}/u.test(narrowest.text) && widthOf(narrowest) > OVERHANG * room ? { text: '' } : narrowest;
+}
 
 /** From the fullest to the shortest. The value is the last thing to go. `hue` is that of the message. */
 export function wordingsOf(display: MessageDisplay, hue: Hue, style: CellStyle): readonly Wording[] {
   const { label, face, glyph, shape, value, cells = [] } = display;
   if (cells.length === 0)
-    return [face ?? label, ...(value ? [value.text] : []), glyph].map((text) => ({ text }));
+    return [
+      { text: face ?? label },
+      ...(value ? [{ text: value.text }] : []),
+      { text: glyph, isGlyph: true },
+    ];
   const shapes = cells.slice(-3).map((cell) => ({
     ...cellShapeOf(cell, style),
     ...((cell.hue ?? cell.epoch) === undefined && { hue }),

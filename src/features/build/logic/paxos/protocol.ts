@@ -71,10 +71,8 @@ function nodeDisplay({ up, state }: Node, { held }: World): NodeDisplay {
 
 /** Messages with the usual names look as they do in the lessons. */
 const STYLES: ReadonlyMap<string, Partial<MessageDisplay>> = new Map([
-  ['Prepare', { glyph: '?' }],
-  ['Promise', { glyph: '?✓', shape: 'success' }],
-  ['Accept', { glyph: '+' }],
-  ['Accepted', { glyph: '+✓', shape: 'success', tone: 'ok' }],
+  ['Promise', { shape: 'success' }],
+  ['Accepted', { shape: 'success', tone: 'ok' }],
   ['Nack', { glyph: '✕', shape: 'refusal', tone: 'bad' }],
   ['Decided', { glyph: '★', shape: 'success', tone: 'gold' }],
 ]);

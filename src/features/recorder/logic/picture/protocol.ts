@@ -51,7 +51,7 @@ function messageDisplay({ from, to, body }: Message): MessageDisplay {
       : term === undefined
         ? name
         : `${name}, term ${term}`;
-  return { ...common, label, glyph: name.charAt(0), shape: 'request' };
+  return { ...common, label, glyph: name, shape: 'request' };
 }
 
 function nodeDisplay({ state: snapshot }: Node): Partial<NodeDisplay> {

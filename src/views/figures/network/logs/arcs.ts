@@ -87,7 +87,7 @@ export function arcFigure(layout: LogsLayout, viewModel: ViewModel, hasNames: bo
       const fits = (one: Wording): boolean => (one.cells?.length ?? 0) < 3 && widthOf(one) <= column - 14;
       return wordings.some(fits)
         ? wordings.filter(fits)
-        : [[{ text: display.glyph }].find(fits) ?? { text: '' }];
+        : [[{ text: display.glyph, isGlyph: true } as const].find(fits) ?? { text: '' }];
     },
   };
 }
