@@ -8,7 +8,7 @@ import { type LogReading, logsIn, readLogs, type LogSource } from '../../shared/
 import { type LogColumn, columnsOf, keptIndexes } from '../../shared/logs/columns.ts';
 import type { RowFrame } from '../../shared/logs/frame.ts';
 import { fitBeside, footerHeight, joined, type RowNote, rowNotes } from '../../shared/logs/notes.ts';
-import { regionOf, type RegionPiece, type RowShape, rowsOf } from '../../shared/logs/rows.ts';
+import { regionOf, type RegionPiece, type RowShape, rowsOf, TALL_ROW } from '../../shared/logs/rows.ts';
 
 export interface TableRequest extends LogSource {
   readonly marks: Marks;
@@ -73,7 +73,7 @@ export function logTable(request: TableRequest): LogTable {
     kept: [...(beside ? ends : []), ...keptIndexes(request, reading)],
     from: request.from,
     room: [Math.max(24, names + (width < NARROW ? 4 : MARK + 4)), width - 4],
-    rowHeight,
+    isLow: rowHeight < TALL_ROW,
   });
   const right = columns.at(-1)!.left + columns.at(-1)!.width;
   const all = rowNotes(reading, marks, moment.index, viewModel.firstEpoch).filter(({ nodes }) =>

@@ -24,17 +24,14 @@ export interface ColumnRequest {
   /** The reader has unfolded the log from here. */
   readonly from?: number | undefined;
   readonly room: readonly [left: number, right: number];
-  /** The height of a row, roughly. */
-  readonly rowHeight: number;
+  /** The rows are so low that an epoch stands beside its text. */
+  readonly isLow?: boolean;
+  /** The widest column, if the rows are large enough for more than the usual. */
+  readonly most?: number | undefined;
 }
 
-/** In a lower row, an entry's epoch stands beside its text. */
-export const TALL_ROW = 35;
-/** From this height, a row has room for the largest cells. */
-const LARGE_ROW = 64;
-
-/** The width of a column: with only its term, at least, as usual on a phone and elsewhere, at most, in a large row, and for a long text. */
-const PITCH = { term: 20, least: 30, narrow: 44, usual: 58, most: 84, large: 104, longest: 130 };
+/** The width of a column: with only its term, at least, as usual on a phone and elsewhere, at most, and for a long text. */
+const PITCH = { term: 20, least: 30, narrow: 44, usual: 58, most: 84, longest: 130 };
 /** The widths to which the columns narrow in free play. */
 const NARROWER = [PITCH.narrow, 36, PITCH.least, PITCH.term];
 /** The share of the usual number of columns that fills the room while the logs are short. */
@@ -117,11 +114,10 @@ export function columnsOf({
   kept,
   from,
   room: [left, right],
-  rowHeight,
+  isLow,
+  most = PITCH.most,
 }: ColumnRequest): readonly LogColumn[] {
   const room = right - left;
-  const isLow = rowHeight < TALL_ROW;
-  const most = rowHeight >= LARGE_ROW ? PITCH.large : PITCH.most;
   const fold = isLow ? FOLD.low : FOLD.tall;
   // A small table cuts a long text short, so that it can still compare two indexes.
   const widest = isLow ? Math.floor((room - fold) / 2) - 4 : room - fold;

@@ -5,7 +5,7 @@ import { hueOfCell } from '../drawing/epoch.ts';
 import { cellIn, type CellShape } from '../value/cell-shape.ts';
 import { cellAt, type MarkedEntry, knows, type LogReading } from '../value/entries.ts';
 import { clamp } from '../../ui/clamp.ts';
-import { type LogColumn, TALL_ROW } from './columns.ts';
+import type { LogColumn } from './columns.ts';
 import type { RowFrame } from './frame.ts';
 
 /** A row's part of one column, or of all those that a snapshot covers. */
@@ -49,6 +49,8 @@ export interface RowSource {
   readonly hidesHints: boolean | undefined;
 }
 
+/** In a lower row, an entry's epoch stands beside its text. */
+export const TALL_ROW = 35;
 const STRIPES = 6;
 /** The room below a cell that its dots need. */
 const DOTS = 10;
@@ -64,7 +66,7 @@ export function rowsOf(
   const { firstEpoch } = viewModel;
   const pitch = Math.min(...columns.flatMap(({ first, last, width }) => (first === last ? width : [])));
   const gap = pitch >= 54 ? 8 : pitch >= 36 ? 5 : 2;
-  const style = { fontSize: clamp(Math.round(pitch / 3.9), 13, 23), firstEpoch };
+  const style = { fontSize: clamp(Math.round(pitch / 3.9), 13, 28), firstEpoch };
   const boxOf = ({ left, width }: Pick<LogColumn, 'left' | 'width'>): Pick<RowSlot, 'left' | 'width'> => ({
     left: left + gap / 2,
     width: width - gap,
@@ -126,7 +128,11 @@ export function rowsOf(
     const height = Math.round(
       row.height < TALL_ROW
         ? row.height - 3
-        : clamp(row.height - (ends ? 8 : 18), 32, Math.max(34, (ends ? 0.95 : 0.74) * pitch)),
+        : clamp(
+            row.height - (ends ? 8 : Math.max(18, row.height / 4)),
+            32,
+            Math.max(34, (ends || row.height > 100 ? 0.95 : 0.74) * pitch),
+          ),
     );
     const deleted = reading.deletions.find((one) => one.node === id)?.entries ?? [];
     const covered = columns.filter(({ last }) => last < log.first);

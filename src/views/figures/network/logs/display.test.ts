@@ -137,6 +137,13 @@ describe('the count of copies', () => {
   });
 });
 
+it('fills most of the height with three servers, which are larger than five', () => {
+  const [three, five] = [3, 5].map((count) => after(writes(1, 1), count).show());
+  const { rows } = three!.layout.heights;
+  expect(rows.at(-1)!.top + rows.at(-1)!.height - rows[0]!.top).toBeGreaterThan(0.8 * LAPTOP.height);
+  expect(three!.layout.places.get('S1')!.radius).toBeGreaterThan(five!.layout.places.get('S1')!.radius);
+});
+
 it('moves no entry for most appends to a long log', () => {
   const run = after(writes(1, 30));
   const lefts = run.branch.moments.map((moment) => unfolded(run.show(LAPTOP, { moment }))[0]);

@@ -10,7 +10,7 @@ import type { Marks } from '../../../shared/subject/marks.ts';
 import { fullestMoments } from '../../../shared/subject/step-moments.ts';
 import { type LogReading, logsIn, type LogSource, readLogs } from '../../../shared/value/entries.ts';
 import type { NodeShape } from '../node-shape.ts';
-import { type LogColumn, columnsOf, keptIndexes, needOf, TALL_ROW } from '../../../shared/logs/columns.ts';
+import { type LogColumn, columnsOf, keptIndexes, needOf } from '../../../shared/logs/columns.ts';
 import { type ColumnCount, COUNT_LINE, countsOf } from '../../../shared/logs/copies.ts';
 import type { LogExchange } from './exchange.ts';
 import { type LogsLayout, logsLayout, sidesOf } from './layout.ts';
@@ -27,7 +27,7 @@ import {
   railsOf,
   rowNotes,
 } from '../../../shared/logs/notes.ts';
-import { regionOf, type RegionPiece, type RowShape, rowsOf } from '../../../shared/logs/rows.ts';
+import { regionOf, type RegionPiece, type RowShape, rowsOf, TALL_ROW } from '../../../shared/logs/rows.ts';
 import { nodesOf, statusesOf } from './servers.ts';
 import { NARROW, widthsOf } from './widths.ts';
 
@@ -105,6 +105,7 @@ export function logsDisplay(request: LogsRequest): LogsDisplay {
   const reach =
     planned.length > 0 ? Math.max(...[...planned, ...otherLogs].map(({ last }) => last)) : undefined;
   const widths = widthsOf(size.width, {
+    servers: servers.length,
     hasClients: sides.clients.length > 0,
     hasQueues: request.hasQueues === true,
     hasNotes: !isPlain && (reach !== undefined || !isNarrow),
@@ -124,7 +125,8 @@ export function logsDisplay(request: LogsRequest): LogsDisplay {
     kept: keptIndexes(request, reading, [exchange?.request.index, exchange?.request.against]),
     from: request.from,
     room: [widths.logs[0], Math.min(widths.logs[1], size.width - lines - 4)],
-    rowHeight,
+    isLow: rowHeight < TALL_ROW,
+    most: widths.column,
   });
   const right = columns.at(-1)!.left + columns.at(-1)!.width;
 
@@ -186,7 +188,11 @@ export function logsDisplay(request: LogsRequest): LogsDisplay {
   const pointers = request.hidesPointers ? [] : viewModel.pointers(world);
   const rows = rowsOf({ world, viewModel, reading, pointers, hidesHints: marks.hidesHints }, layout, columns);
   const lowest = rows.at(-1)!;
-  const foot = Math.max(lowest.top + lowest.height + 8, layout.heights.bottom - (exchange ? 0 : 8));
+  // A count must clear the dots of the lowest row.
+  const foot = Math.max(
+    lowest.top + lowest.height + (countLine > 0 ? 11 : 8),
+    layout.heights.bottom - (exchange ? 0 : 8),
+  );
   // A count of all rows would mislead if some do not vote, or show a liar's claims.
   const isCounted =
     countLine > 0 && rails.length === 0 && !marks.hidesHints && !servers.some((id) => id in world.byzantine);

@@ -28,7 +28,7 @@ export interface RowHeights {
 /** The least and the greatest height of each part. A low picture has `flat` for the least. */
 const PARTS = {
   header: { least: 16, most: 22 },
-  plain: { least: 16, most: 100 },
+  plain: { least: 16, most: 132 },
   large: { least: 35, most: 76 },
   small: { least: 17, most: 42 },
   card: { least: 56, flat: 38, most: 136 },

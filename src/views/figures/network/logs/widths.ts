@@ -9,9 +9,12 @@ export interface Widths {
   readonly x: number;
   readonly radius: number;
   readonly logs: readonly [left: number, right: number];
+  /** The widest column of entries, where there is room for large ones. */
+  readonly column: number | undefined;
 }
 
 export interface Demands {
+  readonly servers: number;
   readonly hasClients: boolean;
   /** Messages wait for the reader, and must be large enough to read and to press. */
   readonly hasQueues: boolean;
@@ -21,14 +24,20 @@ export interface Demands {
 }
 
 export const NARROW = 520;
+/** From this width, a few servers are drawn larger. */
+const WIDE = 760;
 /** A bookmark or a pointer may follow the last entry. */
 const MARGIN = 10;
 
 /** A step's entries come first, then the least that messages need, then the notes. */
-export function widthsOf(width: number, { hasClients, hasQueues, hasNotes, logs = 0 }: Demands): Widths {
+export function widthsOf(
+  width: number,
+  { servers: count, hasClients, hasQueues, hasNotes, logs = 0 }: Demands,
+): Widths {
   const isNarrow = width < NARROW;
+  const isFew = count <= 3 && width >= WIDE;
   const clients = hasClients ? (isNarrow ? 38 : 68) : 2;
-  const radius = isNarrow ? clamp(width / 19, 15, 21) : 28;
+  const radius = isNarrow ? clamp(width / 19, 15, 21) : isFew ? 36 : 28;
   const servers = Math.round(2 * radius + (isNarrow ? 12 : 20));
   const free = Math.floor(width) - clients - servers - MARGIN;
   const least = Math.min(
@@ -54,5 +63,6 @@ export function widthsOf(width: number, { hasClients, hasQueues, hasNotes, logs 
     x: Math.round(right + radius + 5),
     radius,
     logs: [right + servers, Math.floor(width - MARGIN - notes)],
+    column: isFew ? 136 : isNarrow || count > 5 ? undefined : 104,
   };
 }
