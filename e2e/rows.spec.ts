@@ -137,10 +137,10 @@ test.describe('on a phone', () => {
   });
 
   test('the tap that makes an invited move offers no links', async ({ page }) => {
-    await openLesson(page, 'raft-best-leader/empty?stop=crash-s3');
+    await openLesson(page, 'vr-primary-fails/gone?move=1&stop=crash-s1');
     await expect(page.locator('.your-move')).toBeVisible();
-    await node(page, 'S3').tap();
-    await expect(node(page, 'S3')).toHaveAccessibleName(/crashed/);
+    await node(page, 'S1').tap();
+    await expect(node(page, 'S1')).toHaveAccessibleName(/crashed/);
     await settled(page);
     await expect(page.locator('.network-logs [data-link]')).toHaveCount(0);
   });
