@@ -53,9 +53,11 @@ export function widthsOf(
   // Entries would like more than their least width, and take some of that from the notes. The servers stay put from step to step.
   const rest = Math.max(free - (isNarrow ? 1.35 : 2.2) * logs, 0.38 * free);
   const share = Math.min(1, rest / (wanted + usualNotes));
+  // A lesson's label may follow the line of a quorum.
+  const leastNotes = isNarrow || logs === 0 ? 90 : 112;
   const notes =
     hasNotes && !(isNarrow && hasQueues) && spare >= NARROWEST_NOTES
-      ? Math.min(spare, Math.max(90, share * usualNotes))
+      ? Math.min(spare, Math.max(leastNotes, share * usualNotes))
       : 0;
   const right = Math.floor(clients + clamp(free - logs - notes, least, Math.max(least, wanted)));
   return {
