@@ -28,7 +28,7 @@ const RESULTS: Partial<Record<keyof ViewModel, v.GenericSchema>> = {
   }),
   messageDisplay: keysOf<Display.MessageDisplay>({
     ...anyOf('label', 'glyph', 'cells', 'face', 'isAllToAll', 'tone', 'epoch', 'isRedundant', 'value'),
-    ...anyOf('route', 'original', 'reasons', 'contents', 'says'),
+    ...anyOf('isSeal', 'route', 'original', 'reasons', 'contents', 'says'),
     shape: oneOf(['request', 'success', 'refusal', 'heartbeat']),
     signatures,
   }),
@@ -82,6 +82,7 @@ const MEMBERS = {
     'absentNode',
     'isConnected',
     'votes',
+    'certificates',
     'names',
     'isAboutLogs',
     'positionName',

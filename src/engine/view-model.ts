@@ -5,6 +5,7 @@ import type { BoardNode, Ledger, QuorumProgress } from './view-model/ballots.ts'
 import type {
   ClientSession,
   Decided,
+  EntryCertificate,
   EntryVotes,
   LogComparison,
   LogDisplay,
@@ -53,6 +54,8 @@ export interface ViewModel {
   comparison?(message: Message<Body>, world: World, delivery?: RunEvent): LogComparison | undefined;
   /** What a running node has counted for the entry at `index` of its log, if it counts at all. */
   votes?(node: Node, index: number, world: World): EntryVotes | undefined;
+  /** Who has signed those votes, phase by phase. The ring draws this instead of the count, where it fits. */
+  certificates?(node: Node, index: number, world: World): readonly EntryCertificate[];
   pointers(world: World): readonly Pointer[];
   fields(node: Node, world: World): readonly Field[];
   /** A small table of what the state machine holds, e.g. `[['X','3']]`; empty for kinds without one. */

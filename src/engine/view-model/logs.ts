@@ -20,6 +20,19 @@ export interface EntryVotes {
   readonly name: string;
 }
 
+/** The signed votes of one phase that a node holds for one of its entries. */
+export interface EntryCertificate {
+  /** The name of the votes: `PREPARE`. */
+  readonly name: string;
+  readonly signers: readonly NodeId[];
+  /** How many signers make a certificate. */
+  readonly needed: number;
+  /** The first signer's proposal counts as its vote. */
+  readonly isProposedByFirst?: boolean;
+  /** Those who have voted for something else. */
+  readonly dissenters: readonly NodeId[];
+}
+
 /** A node's log: a row of cells. `cell(i)` is cheap, so a view asks only for those it shows; undefined is a gap. */
 export interface LogDisplay {
   /** Index of the first cell: 1 unless a prefix was compacted. */

@@ -96,6 +96,8 @@ export interface MessageDisplay {
   readonly face?: string;
   /** Every node sends one to every other, so its token is small, and shows only its `value` if it has one. */
   readonly isAllToAll?: boolean;
+  /** It is a signed vote for its `value`, so its token shows its sender's name. */
+  readonly isSeal?: boolean;
   readonly shape: 'request' | 'success' | 'refusal' | 'heartbeat';
   readonly tone: Tone;
   readonly epoch?: number;
@@ -136,6 +138,8 @@ export interface Quorum {
   readonly decides: boolean;
   /** `accent`: it only lets the next phase start, like a quorum of promises. `bad`: its decision violates a property. */
   readonly tone?: 'accent' | 'bad';
+  /** It is among a node's `certificates`, so a picture that draws those needs no outline. */
+  readonly isCertificate?: boolean;
   /** The ids of the properties that its decision can violate; all if absent. Other violations leave its tone alone. */
   readonly subjectTo?: readonly string[];
 }

@@ -42,7 +42,7 @@ const phase = (glyph: string, order: Order) => ({
 
 function vote(glyph: string, order: Order) {
   const row = phase(glyph, order);
-  return { ...row, isAllToAll: true, value: { text: row.subject, tone: row.tone } };
+  return { ...row, isAllToAll: true, isSeal: true, value: { text: row.subject, tone: row.tone } };
 }
 
 const fromClient =
@@ -86,7 +86,8 @@ const MESSAGES: MessageTable<PbftBody> = {
     face: `✓ ${response}`,
     shape: 'success',
     tone: 'gold',
-    glyph: 'R',
+    // A false result must still show where there is little room.
+    glyph: response.length <= 3 ? response : 'R',
     contents: `${response}, timestamp ${seq}`,
   }),
   EarlyReply: ({ response, view, seq }) => ({

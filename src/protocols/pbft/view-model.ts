@@ -1,6 +1,5 @@
 /** The view model of PBFT. */
 import type {
-  EntryVotes,
   NodeDisplay,
   RunEvent,
   LogDisplay,
@@ -8,7 +7,7 @@ import type {
   ViewModel,
   Quorum,
 } from '../../engine/view-model.ts';
-import type { Body, Message, Node, NodeId, World } from '../../engine/world.ts';
+import type { Message, Node, World } from '../../engine/world.ts';
 import { declaredFacts } from '../../engine/declared-facts.ts';
 import type { ClientState } from '../kit/client.ts';
 import { committedRow } from '../kit/committed.ts';
@@ -16,15 +15,15 @@ import { clientDisplay } from '../kit/client-view-model.ts';
 import { clientFields } from '../kit/client-fields.ts';
 import { fieldsFrom, sessionsIn } from '../kit/replica-view-model.ts';
 import type { ServiceHistory } from '../kit/service.ts';
+import { certificatesAt, votesAt } from './certificates.ts';
 import { conflictingQuorums } from './conflict.ts';
-import { certificateFor, orderAt, replicaFacts } from './facts.ts';
+import { replicaFacts } from './facts.ts';
 import { messageDisplay, nameOf, names, requestCell } from './messages.ts';
-import { commitQuorum, prepareQuorum, primaryOf } from './quorums.ts';
-import { isSameOrder, type Order, type PbftBody, type ReplicaState } from './state.ts';
+import { primaryOf } from './quorums.ts';
+import { type PbftBody, type ReplicaState } from './state.ts';
 import type { OwnViewModel } from '../kit/definition.ts';
 import { declaredLog } from '../kit/declared-display.ts';
 import { fields, fieldValues, logFields, tentativeOf } from './fields.ts';
-import { sizeContext } from '../../engine/quorum.ts';
 import { toneOf } from '../kit/value-tone.ts';
 
 const facts = declaredFacts({ server: replicaFacts });
@@ -46,27 +45,6 @@ function replicaDisplay({ id, up, state }: Replica, { byzantine }: World): Parti
     isRoutine: true,
     ...(state.executed > 0 && { badge: `executed through ${state.executed}` }),
   };
-}
-
-/** The matching votes of the phase that a request is in. Its PREPAREs stay until another replica's COMMIT arrives. */
-function votesFor({ id, state, heard = [] }: Replica, index: number, world: World): EntryVotes | undefined {
-  const order = orderAt(state, index);
-  if (order?.view !== state.view || !state.active || index <= state.executed || tentativeOf(state).length > 0)
-    return undefined;
-  const c = sizeContext(world);
-  const voters = (type: string): readonly NodeId[] =>
-    heard.flatMap(({ by, body }) =>
-      body.type === type && isSameOrder(body as Body & Order, order) ? by : [],
-    );
-  const commits = voters('Commit');
-  const certificate = certificateFor(state, order);
-  if (certificate && commits.some((by) => by !== id))
-    return { had: commits.length, needed: commitQuorum(c), name: 'COMMITs' };
-  const primary = primaryOf(order.view, c.idsOf('server'));
-  // A restarted replica has lost the messages, but has the certificate on disk.
-  const prepares = new Set([...voters('Prepare'), ...(certificate?.by ?? [])]);
-  prepares.delete(primary);
-  return { had: prepares.size, needed: prepareQuorum(c), name: 'PREPAREs' };
 }
 
 /** Shows the result that the client accepted, since a Byzantine replica may have made it up. */
@@ -122,10 +100,11 @@ const completedQuorums = ({ fired, after }: RunEvent): readonly Quorum[] =>
       ClientReply: () => `${node} has ${members.length} matching replies`,
       EarlyReply: () => `${node} has ${members.length} matching replies`,
     }[body.type as 'Prepare']();
-    if (body.type !== 'Prepare') return [{ members, says, decides: true }];
+    if (body.type !== 'Prepare')
+      return [{ members, says, decides: true, isCertificate: body.type === 'Commit' }];
     // The primary's PRE-PREPARE is part of a prepared certificate.
     const primary = primaryOf(body.view, after.setup.cluster.byKind.get('server')!);
-    return [{ members: [primary, ...members], says, decides: true, tone: 'accent' }];
+    return [{ members: [primary, ...members], says, decides: true, tone: 'accent', isCertificate: true }];
   });
 
 /** Once replicas have diverged, the quorums that caused it stay in the figure instead of later certificates. */
@@ -202,7 +181,8 @@ export const viewModel = {
       },
     };
   },
-  votes: (node, index, world) => votesFor(node as Replica, index, world),
+  votes: (node, index, world) => votesAt(node as Replica, index, world),
+  certificates: (node, index, world) => certificatesAt(node as Replica, index, world),
   fields: (node, { setup }) =>
     isReplica(node)
       ? fieldsFrom({ ...fields, ...logFields }, fieldValues(node)).filter(

@@ -57,6 +57,8 @@ const TRIES: readonly Measures[] = [
 
 /** The outer margin in px. */
 const EDGE = 5;
+/** A large general's tent has ropes beyond its box, and needs more air. In px for each unit of scale above 1. */
+const AIR = 20;
 /**
  * From this width (px), caption and viewpoint menu use the upper corners. Narrower figures
  * put the menu at the lower right.
@@ -198,11 +200,13 @@ function mostDetailed(
     if (isPresented && height < UNADORNED && measures.detail !== 'least') continue;
     const mixes = isPresented || width > height * 1.25 ? LABEL_ARRANGEMENTS.slice(0, -1) : LABEL_ARRANGEMENTS;
     for (const isStripped of wide ? [false, true] : [true]) {
-      const bottom = isStripped ? frame.bottom - stripHeight : frame.bottom;
+      const air = AIR * Math.max(0, measures.scale - 1);
+      const [left, right] = [frame.left + air, frame.right - air];
+      const bottom = frame.bottom - (isStripped ? stripHeight : air / 2);
       const fitting = mixes
         .flatMap((words) =>
           // Between the upper corners, or below them.
-          tops.flatMap((top) => tryLayout(ids, measures, words, { ...frame, top, bottom }, corners) ?? []),
+          tops.flatMap((top) => tryLayout(ids, measures, words, { left, right, top, bottom }, corners) ?? []),
         )
         .filter(
           ({ road }) => road > (few && ROAD[measures.detail] > 12 ? ROAD_OF_FEW : ROAD[measures.detail]),

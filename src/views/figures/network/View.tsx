@@ -92,17 +92,18 @@ export function NetworkView(props: NetworkProps): ReactElement {
     !(compact && hasLogsPanel) &&
     server !== undefined &&
     viewModel.log(nodeOf(world, server)) !== undefined;
+  const hasSeals = viewModel.certificates !== undefined;
   // Where the logs do not fit, neither do captions.
   const layRing = compact || hasLogs ? smallNetwork : networkLayout;
   const layout = useMemo(() => {
     if (!size || size.width <= 0 || size.height <= strip) return undefined;
     const withLogs =
-      hasLogs && layoutWithLogs(size.width, size.height - strip, cluster, compact, areClientsApart);
+      hasLogs && layoutWithLogs(size.width, size.height - strip, cluster, compact, areClientsApart, hasSeals);
     if (withLogs) return withLogs;
     return rows === undefined
       ? layRing(size.width, size.height - strip, cluster, cards.split(' '), areClientsApart)
       : rowsLayout(size.width, size.height - strip, JSON.parse(rows) as readonly RowOfNodes[], compact);
-  }, [size, strip, cluster, compact, rows, cards, layRing, areClientsApart, hasLogs]);
+  }, [size, strip, cluster, compact, rows, cards, layRing, areClientsApart, hasLogs, hasSeals]);
   const fonts = useFontSizes(root);
   const lazyModel = useLoaded(viewModel.lazy?.load);
   const members = useMemo(

@@ -103,6 +103,10 @@ function partitionLinesOf(
   return partitionLines;
 }
 
+/** The seals already show a certificate. One that violates a property is outlined all the same. */
+const outlinedIn = ({ sealRows }: NetworkLayout, quorums: readonly Quorum[]): readonly Quorum[] =>
+  sealRows ? quorums.filter(({ isCertificate, tone }) => !isCertificate || tone === 'bad') : quorums;
+
 /** The last outlines per layout, cached because a quorum stays outlined for several events. */
 const outlined = new WeakMap<
   NetworkLayout,
@@ -115,7 +119,7 @@ function cachedLoops(
   isPaired: boolean,
 ): readonly LoopShape[] {
   if (outlined.get(layout)?.quorums !== quorums)
-    outlined.set(layout, { quorums, loops: loopsOf(quorums, layout, isPaired) });
+    outlined.set(layout, { quorums, loops: loopsOf(outlinedIn(layout, quorums), layout, isPaired) });
   return outlined.get(layout)!.loops;
 }
 
@@ -161,7 +165,8 @@ export function networkDisplay(
   return {
     nodeShapes: [...layout.ring, ...layout.aside].flatMap((id) => {
       const place = layout.places.get(id);
-      const nodeShape = place && nodeShapeOf(world, viewModel, id, place, layout, quorums);
+      const nodeShape =
+        place && nodeShapeOf(world, viewModel, id, place, layout, outlinedIn(layout, quorums));
       const side = elsewhere.get(id);
       if (!nodeShape?.up || !nodeShape.aside || groups.length < 2) return nodeShape ?? [];
       const isConnected = layout.ring.every((other) => cutBetween(world, id, other) === 'none');

@@ -82,6 +82,8 @@ export interface NetworkLayout {
   readonly center: Point;
   /** The font size of a cell, if the servers have their logs beside them. */
   readonly cellSize?: number;
+  /** How many certificates fit below a log. Without it, there is no room for seals. */
+  readonly sealRows?: number;
 }
 
 /** What the ring must leave free, in px. */

@@ -1,6 +1,7 @@
 /** Words and sizes the quorums' labels, their key and the heal button. Lengths are in px. */
 import type { MovablePart, PartFootprints } from '../../shared/arrows/arrangement.ts';
 import type { FontSizes } from '../../shared/drawing/font-sizes.ts';
+import { between } from '../../shared/drawing/geometry.ts';
 import { textWidth, wrappedText } from '../../shared/drawing/text-width.ts';
 import { oneWayCutFootprints } from '../../shared/partition/cut-footprints.ts';
 import { healPart } from '../../shared/partition/heal-part.ts';
@@ -91,6 +92,10 @@ export function overlayParts(
       ...links.flatMap(({ path, state }) =>
         oneWayCutFootprints(path, state === 'cut-there' ? 'there' : state === 'cut-back' ? 'back' : 'none'),
       ),
+      // Two quorums' labels fill the middle of a ring, and would hide a break there.
+      ...(gathered.length > 1 ? links : [])
+        .filter(({ state }) => state === 'cut')
+        .map(({ a, b }) => ({ ...between(a, b, 0.5), width: PARTITION_WIDTH, height: PARTITION_WIDTH })),
       ...gathered.flatMap(({ loop, starts }) =>
         starts.flatMap((start) => footprintsAlong([start, loop.wordsAt], LINE)),
       ),

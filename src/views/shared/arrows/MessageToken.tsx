@@ -181,6 +181,7 @@ function MessageTokenView({
     crowd.every((one) => one.isDelayed) && 'flight-delayed',
     crowd.every((one) => one.isFaint) && 'flight-faint',
     crowd.length > 1 && 'flight-counted',
+    face.isSeal && 'flight-seal',
     face.lines[0] === '✓' && !face.cells && !face.address && 'flight-yes',
     at ? 'flight-resting' : (face.cells !== undefined || face.width > 2 * face.height) && 'flight-named',
     !at && face.cells?.some(({ hue }) => hue.ink !== NEUTRAL.ink) && 'flight-carrying',

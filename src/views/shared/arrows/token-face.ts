@@ -18,6 +18,7 @@ export interface TokenFace extends Size {
   readonly title?: { readonly text: string; readonly width: number } | undefined;
   /** Its arrowhead has no stem, which saves room. */
   readonly isTight?: boolean;
+  readonly isSeal?: boolean;
   /** A last line that names the sender or the receiver, where the token's place does not. */
   readonly address?: string | undefined;
 }
@@ -43,6 +44,8 @@ export const HEAD = 12;
 const MARGIN = 1;
 /** The side of a token without text. */
 const BLANK = 8;
+/** What a seal's diameter adds to the size of its text. */
+const SEAL_RIM = 10;
 
 export function faceOf(
   lines: readonly string[],
@@ -70,6 +73,7 @@ export const marked = ({ isForged, shape }: TokenShape, text: string): string =>
 /** The face of a token on its link, whether it moves or rests. */
 export const faceOnLink = (token: TokenShape, em: number): TokenFace => ({
   ...faceOf([marked(token, token.wording.text)], em, undefined, token.wording.cells),
+  ...(token.wording.isSeal && { isSeal: true, width: em + SEAL_RIM, height: em + SEAL_RIM }),
   ...(token.title && { title: { text: token.title, width: titleWidth(token.title, em) } }),
 });
 

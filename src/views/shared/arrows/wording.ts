@@ -9,6 +9,8 @@ import { type CellShape, cellShapeOf, type CellStyle, widthOfCells } from '../va
 export interface Wording {
   readonly text: string;
   readonly cells?: readonly CellShape[] | undefined;
+  /** The text is a signer's name, in a circle. */
+  readonly isSeal?: boolean;
   /** A name above them. */
   readonly title?: string | undefined;
   /** It only stands in for the message's label. */

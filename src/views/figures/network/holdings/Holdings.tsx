@@ -2,13 +2,18 @@
 import { Fragment, type ReactElement, useRef } from 'react';
 import type { Playhead } from '../../../../simulator/timeline/playhead.ts';
 import { hueStyle } from '../../../shared/drawing/epoch.ts';
+import { useLoaded } from '../../../shared/drawing/loaded.ts';
 import { memoByShape } from '../../../shared/drawing/memo.ts';
 import { type Entrance, useEntrance } from '../../../shared/motion/entrance.ts';
 import { Cell } from '../../../shared/value/Cell.tsx';
 import type { CellShape } from '../../../shared/value/cell-shape.ts';
+import { lazyPart } from '../../../ui/lazy.tsx';
 import type { HoldingsDisplay, HoldingsShape } from './display.ts';
 import type { Status } from './status.ts';
 import './holdings.css';
+
+const loadSeals = async () => (await import('./Seals.tsx')).Seals;
+const Seals = lazyPart(loadSeals);
 
 function Entry({
   cell,
@@ -41,7 +46,7 @@ function NodeHoldingsView({
   readonly shape: HoldingsShape;
   readonly playhead: Playhead;
 }): ReactElement {
-  const { id, place, from, slots, status, hasIndexes, isDown, cellHeight, says } = shape;
+  const { id, place, from, slots, status, seals, hasIndexes, isDown, cellHeight, says } = shape;
   const { x, y, width, height, side } = place;
   // An entry goes on from the node that received it into the log.
   const arrival: Entrance | undefined = playhead.playing
@@ -80,6 +85,7 @@ function NodeHoldingsView({
           ))}
         </div>
       )}
+      {seals && <Seals {...{ seals, arrival }} />}
       {status && <StatusLine {...status} />}
     </div>
   );
@@ -92,10 +98,14 @@ interface Props {
   readonly playhead: Playhead;
 }
 
-export const Holdings = ({ display, playhead }: Props): ReactElement => (
-  <>
-    {display.shapes.map((shape) => (
-      <NodeHoldings key={shape.id} {...{ shape, playhead }} />
-    ))}
-  </>
-);
+export function Holdings({ display, playhead }: Props): ReactElement {
+  // They should be there before the first vote lands.
+  useLoaded(display.hasSeals ? loadSeals : undefined);
+  return (
+    <>
+      {display.shapes.map((shape) => (
+        <NodeHoldings key={shape.id} {...{ shape, playhead }} />
+      ))}
+    </>
+  );
+}

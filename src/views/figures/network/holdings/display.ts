@@ -1,4 +1,6 @@
 /** What each node holds: the end of its log, and below it what it has lost, what it has counted, or its role. */
+import type { EntryCertificate } from '../../../../engine/view-model.ts';
+import { listInWords } from '../../../../engine/words.ts';
 import { type NodeId, nodeOf } from '../../../../engine/world.ts';
 import type { Annotations } from '../../../shared/arrows/annotations.ts';
 import type { Footprint } from '../../../shared/arrows/placement.ts';
@@ -9,7 +11,9 @@ import { cellAt, knows, type LogSource, readLogs } from '../../../shared/value/e
 import type { HoldingsPlace, NetworkLayout } from '../layout.ts';
 import { statusesOf } from '../logs/servers.ts';
 import type { NodeShape } from '../node-shape.ts';
-import { INDEX_LINE, OMITTED, STATUS_LINE } from './layout.ts';
+import { inArrivalOrder } from './arrival-order.ts';
+import { INDEX_LINE, OMITTED, SEAL_ROW, STATUS_LINE } from './layout.ts';
+import type { SealsShape } from './Seals.tsx';
 import { type Slot, slotsOf } from './slots.ts';
 import { type Status, statusOf } from './status.ts';
 
@@ -21,6 +25,7 @@ export interface HoldingsShape {
   readonly hasIndexes: boolean;
   readonly cellHeight: number;
   readonly slots: readonly Slot[];
+  readonly seals: SealsShape | undefined;
   readonly status: Status | undefined;
   readonly isDown: boolean;
   readonly says: string;
@@ -31,21 +36,38 @@ export interface HoldingsDisplay {
   /** The author's labels for entries. */
   readonly notes: Annotations['notes'];
   readonly footprints: readonly Footprint[];
+  readonly hasSeals: boolean;
 }
+
+interface CountedEntry extends Pick<SealsShape, 'hue' | 'of' | 'isOver'> {
+  readonly index: number;
+}
+
+const certificateInWords = (
+  { name, signers, needed, dissenters }: EntryCertificate,
+  hidesNeeded: boolean,
+): string =>
+  `${name}: signed by ${listInWords(signers)}${hidesNeeded ? '' : needed > signers.length ? `, needs ${needed}` : ', a certificate'}` +
+  (dissenters.length > 0 ? `, while ${listInWords(dissenters)} signed another value` : '');
 
 const widthOf = (slots: readonly Slot[]): number =>
   slots.reduce((sum, { width, omitted }) => sum + width + CELL_GAP + (omitted > 0 ? OMITTED : 0), 0);
 
+/** How far below the top of its place a shape's cells end. */
+const cellsEnd = (shape: HoldingsShape): number => (shape.hasIndexes ? INDEX_LINE : 0) + shape.cellHeight;
+
 /** The part of its place that a shape fills. */
-function footprintOf({ place, slots, status }: HoldingsShape): Footprint {
-  const width = Math.max(status?.width ?? 0, widthOf(slots));
+function footprintOf(shape: HoldingsShape): Footprint {
+  const { place, slots, status, seals } = shape;
+  const width = seals ? place.width : Math.max(status?.width ?? 0, widthOf(slots));
   const x = place.x + ({ left: 1, below: 0, right: -1 }[place.side] * (place.width - width)) / 2;
   if (slots.length === 0) {
     const y = place.y - (place.side === 'below' ? (place.height - STATUS_LINE) / 2 : 0);
     return { x, y, width, height: STATUS_LINE };
   }
-  const below = status || slots.some(({ rival }) => rival) ? 0 : STATUS_LINE - 4;
-  return { x, y: place.y - below / 2, width, height: place.height - below };
+  const line = status || slots.some(({ rival }) => rival) ? STATUS_LINE : 4;
+  const height = cellsEnd(shape) + line + SEAL_ROW * (seals?.certificates.length ?? 0);
+  return { x, y: place.y - (place.height - height) / 2, width, height };
 }
 
 /** `em` is the size of the figure's smallest text. */
@@ -65,45 +87,65 @@ export function holdingsDisplay(
   const logs = slotsOf(source, reading, marks, { fontSize, room, firstEpoch: viewModel.firstEpoch });
   const statuses = statusesOf(nodes, world, viewModel, marks);
 
-  /** The count for the first entry shown that the server does not know to be committed, or else for its last. */
-  function votesAt(id: NodeId, slots: readonly Slot[]): Parameters<typeof statusOf>[1]['votes'] {
-    const [node, log] = [nodeOf(world, id), reading.logs.get(id)];
-    if (!log || !node.up || id in world.byzantine) return undefined;
-    const entries = slots.flatMap(({ index, cell }) => {
+  /** The entries shown that the server does not know to be committed, and then its last. The first that has votes shows them. */
+  function countedAt(id: NodeId, slots: readonly Slot[]): readonly CountedEntry[] {
+    const log = reading.logs.get(id);
+    if (!log || !nodeOf(world, id).up || id in world.byzantine) return [];
+    const held = slots.flatMap(({ index, cell }) => {
       const entry = cellAt(log, index);
       return entry ? { index, text: entry.text, hue: cell!.hue, isOver: knows(log, entry) } : [];
     });
-    const counted = [...entries.filter(({ isOver }) => !isOver), ...entries.slice(-1)];
-    return counted.flatMap(({ index, text, hue, isOver }) => {
-      const count = viewModel.votes?.(node, index, world);
-      // Whether a count is complete may be what an open question asks for.
-      if (!count || (marks.hidesHints && isOver)) return [];
-      const needed = marks.hidesHints ? 0 : count.needed;
-      return { ...count, needed, hue, isOver, of: entries.length > 1 ? text : undefined };
-    })[0];
+    const entries = held.map(({ text, ...entry }) => ({ ...entry, of: held.length > 1 ? text : undefined }));
+    // Whether a count is complete may be what an open question asks for.
+    return [...entries.filter(({ isOver }) => !isOver), ...(marks.hidesHints ? [] : entries.slice(-1))];
   }
+
+  const hidesNeeded = marks.hidesHints === true;
+  const votesAt = (id: NodeId, counted: readonly CountedEntry[]): Parameters<typeof statusOf>[1]['votes'] =>
+    counted.flatMap(({ index, ...entry }) => {
+      const count = viewModel.votes?.(nodeOf(world, id), index, world);
+      return count ? { ...count, ...entry, ...(hidesNeeded && { needed: 0 }) } : [];
+    })[0];
+
+  /** Once an entry is committed, words take the row of its first certificate. */
+  const sealsAt = (
+    id: NodeId,
+    counted: readonly CountedEntry[],
+    words: Status | undefined,
+  ): SealsShape | undefined =>
+    counted.flatMap(({ index, isOver, ...entry }) => {
+      const rows = layout.sealRows! - Number(isOver && words !== undefined);
+      const all = rows > 0 ? viewModel.certificates!(nodeOf(world, id), index, world) : [];
+      const certificates = all.slice(-rows).map((one) => inArrivalOrder(one, id, index, source));
+      return all.length > 0 ? { ...entry, certificates, isOver, hidesNeeded, room, em } : [];
+    })[0];
 
   const shapes = nodes.flatMap((shape): readonly HoldingsShape[] => {
     const { id } = shape;
     const place = layout.places.get(id)!.holdings;
     if (!place) return [];
     const slots = logs.get(id) ?? [];
-    const status = slots.some(({ rival }) => rival)
+    const hasRival = slots.some(({ rival }) => rival);
+    const counted = hasRival ? [] : countedAt(id, slots);
+    const words = hasRival
       ? undefined
       : statusOf(shape, {
           ...{ em, isPlaying, room: place.width, isBrief: layout.tight },
           statuses: statuses.get(id)!,
-          votes: votesAt(id, slots),
+          votes: layout.sealRows ? undefined : votesAt(id, counted),
         });
+    const seals = layout.sealRows ? sealsAt(id, counted, words) : undefined;
+    const status = seals?.isOver === false ? undefined : words;
     if (slots.length === 0 && !status) return [];
     const entries = slots.map(({ says }) => says).filter(Boolean);
     const says = [
       ...(entries.length > 0 || slots.length === 0 ? entries : [`${id}: no entries`]),
+      ...(seals?.certificates.map((one) => certificateInWords(one, hidesNeeded)) ?? []),
       status?.says,
     ];
     return [
       {
-        ...{ id, place, slots, status },
+        ...{ id, place, slots, status, seals },
         from: shape.at,
         isDown: !shape.up,
         hasIndexes: id === layout.ring[0],
@@ -121,14 +163,15 @@ export function holdingsDisplay(
       : [];
   return {
     shapes,
+    hasSeals: layout.sealRows !== undefined,
     footprints: shapes.map(footprintOf),
     notes: labeled.flatMap(({ node, indexes, label }, i) => {
       const shape = shapes.find(({ id }) => id === node);
       const slot = shape?.slots.findIndex(({ index }) => indexes.includes(index)) ?? -1;
       if (!shape || !label || slot < 0 || labeled.findIndex((one) => one.label === label) < i) return [];
-      const { x, width } = footprintOf({ ...shape, status: undefined });
+      const { x, width } = footprintOf({ ...shape, status: undefined, seals: undefined });
       const end = x - width / 2 + widthOf(shape.slots.slice(0, slot + 1));
-      const y = shape.place.y + ((shape.hasIndexes ? INDEX_LINE : 0) - STATUS_LINE) / 2;
+      const y = shape.place.y - (shape.place.height + shape.cellHeight) / 2 + cellsEnd(shape);
       return { node, text: label, at: { x: end - shape.slots[slot]!.width / 2, y } };
     }),
   };

@@ -36,6 +36,13 @@ it.each([
   },
 );
 
+it('has less room for seals on a smaller screen, and gives them up before the logs', () => {
+  const rowsFor = (width: number, height: number, servers: number) =>
+    layoutWithLogs(width, height, clusterOf(servers, 1), false, false, true)!.sealRows;
+  expect([rowsFor(876, 480, 4), rowsFor(876, 480, 7), rowsFor(390, 354, 4)]).toEqual([2, 1, 1]);
+  expect(rowsFor(390, 290, 7)).toBeUndefined();
+});
+
 it('gives up where no log fits', () => {
   expect(layoutWithLogs(190, 200, clusterOf(9, 2), true)).toBeUndefined();
 });
