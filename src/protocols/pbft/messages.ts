@@ -1,10 +1,12 @@
 /** The labels and descriptions of PBFT's messages, under the names that the paper gives them. */
 import type { ValueCell } from '../../engine/view-model.ts';
+import type { Body, Message, World } from '../../engine/world.ts';
 import type { ServiceRequest } from '../kit/machine.ts';
 import { messageDisplayFrom, type MessageTable } from '../kit/message-display.ts';
 import { refusesClient } from '../kit/client-facts.ts';
+import { orderAt } from './facts.ts';
 import { orderInWords } from './words.ts';
-import type { Order, PbftBody, ViewChange } from './state.ts';
+import type { Order, PbftBody, ReplicaState, ViewChange } from './state.ts';
 import { toneOf } from '../kit/value-tone.ts';
 
 export const nameOf = ({ command, noop }: ServiceRequest): string => (noop ? 'null' : command);
@@ -40,9 +42,30 @@ const phase = (glyph: string, order: Order) => ({
   contents: `view ${order.view}, ${orderInWords(order)}`,
 });
 
-function vote(glyph: string, order: Order) {
+/** A figure asks for each message in flight. */
+const rivalries = new WeakMap<World, boolean>();
+
+/** Whether the votes and proposals in flight, and the replicas' entries at their numbers, name several requests. */
+function hasRivals(world: World): boolean {
+  if (!rivalries.has(world)) {
+    const flying = world.inFlight.flatMap(({ body }) =>
+      'n' in body && 'request' in body ? (body as Body & Order) : [],
+    );
+    const held = [...new Set(flying.map(({ n }) => n))].flatMap((n) =>
+      world.nodes.flatMap(({ kind, state }) =>
+        kind === 'server' ? (orderAt(state as ReplicaState, n) ?? []) : [],
+      ),
+    );
+    rivalries.set(world, new Set([...flying, ...held].map(({ request }) => nameOf(request))).size > 1);
+  }
+  return rivalries.get(world)!;
+}
+
+function vote(glyph: string, order: Order, { meant }: Message, world: World) {
   const row = phase(glyph, order);
-  return { ...row, isAllToAll: true, isSeal: true, value: { text: row.subject, tone: row.tone } };
+  // Color alone must not tell requests apart, so among several a vote shows its request instead of its signer.
+  const isSeal = !meant && !hasRivals(world);
+  return { ...row, isAllToAll: true, isSeal, value: { text: row.subject, tone: row.tone } };
 }
 
 const fromClient =
@@ -79,8 +102,8 @@ const MESSAGES: MessageTable<PbftBody> = {
   }),
   PrePrepare: (order) => ({ ...phase('PP', order), cells: [orderCell(order)] }),
   // A PREPARE is outlined and a COMMIT is solid.
-  Prepare: (order) => ({ ...vote('P', order), shape: 'success' }),
-  Commit: (order) => vote('C', order),
+  Prepare: (order, message, world) => ({ ...vote('P', order, message, world), shape: 'success' }),
+  Commit: (order, message, world) => vote('C', order, message, world),
   ClientReply: ({ response, seq }) => ({
     subject: response,
     face: `✓ ${response}`,

@@ -34,6 +34,7 @@ import { Holdings } from './holdings/Holdings.tsx';
 import { rowsLayout } from './rows.ts';
 import { smallNetwork } from './small.ts';
 import { configurationsOf, memberParts } from './configurations.ts';
+import { loadSeals } from './holdings/load-seals.ts';
 import { holdingsDisplay } from './holdings/display.ts';
 
 /** The hit distance for links, in px. */
@@ -130,6 +131,7 @@ export function NetworkView(props: NetworkProps): ReactElement {
     [world, branch, moment.index, viewModel, layout, quorums, isPaired, ofSets],
   );
   const isPlaying = usePausedTime(playhead) === undefined && !props.isManual;
+  const seals = useLoaded(hasSeals ? loadSeals : undefined);
   const held = useMemo(
     () =>
       layout?.cellSize && display
@@ -140,9 +142,10 @@ export function NetworkView(props: NetworkProps): ReactElement {
             marks,
             fonts.smallest,
             isPlaying,
+            seals?.sealsOf,
           )
         : undefined,
-    [moment, branch, facts, viewModel, layout, display, marks, fonts, isPlaying],
+    [moment, branch, facts, viewModel, layout, display, marks, fonts, isPlaying, seals],
   );
   const annotations = useMemo(() => {
     if (!layout || !display) return undefined;
@@ -244,7 +247,7 @@ export function NetworkView(props: NetworkProps): ReactElement {
               onNavigate={walk}
             />
           ))}
-          {held && <Holdings display={held} playhead={playhead} />}
+          {held && <Holdings display={held} playhead={playhead} Seals={seals?.Seals} />}
           <OverlayLabels loops={display.loops} {...{ gathered, moves, layout }} onHeal={heal} />
           {!resting && (
             <Losses

@@ -89,14 +89,6 @@ export const wordingsIn = (
     firstEpoch: viewModel.firstEpoch,
   });
 
-/** Whether another value is being voted on, or stands at the vote's position in some log. */
-function hasRival(vote: Message, { inFlight, nodes }: World, viewModel: ViewModel): boolean {
-  const { value, sequenceNumber = 0 } = viewModel.instanceOf?.(vote) ?? {};
-  const flying = inFlight.map((one) => viewModel.instanceOf?.(one)).filter((one) => one?.sequenceNumber);
-  const held = nodes.map((node) => viewModel.log(node)?.cell(sequenceNumber)?.text);
-  return [...flying.map((one) => one!.value), ...held].some((other) => (other ?? value) !== value);
-}
-
 /** A message is drawn as of its sending, so nothing that happens later changes its face. */
 function flightOf(message: Message, figure: FlightFigure, sendingOf: SendingOf): TokenShape | undefined {
   const { viewModel, linkOf, lossOf, labelsOf } = figure;
@@ -121,8 +113,7 @@ function flightOf(message: Message, figure: FlightFigure, sendingOf: SendingOf):
     isAllToAll && value
       ? [value.text, value.text.replace(/.*=/, '').slice(0, 2)].map((text) => ({ text }))
       : [...labelsOf(display), ...(isAllToAll ? [{ text: glyph }] : [])];
-  // Color alone must not tell values apart, so among several a vote shows its value instead of its signer.
-  const isSeal = figure.hasSeals && display.isSeal && !message.meant && !hasRival(message, world, viewModel);
+  const isSeal = figure.hasSeals && display.isSeal;
   const wording = isQuiet ? { text: '' } : isSeal ? { text: message.from, isSeal } : fitting(wordings, room);
   const name = heartbeat ? '' : waveName(viewModel, message, display);
   const isNamed =

@@ -2,18 +2,14 @@
 import { Fragment, type ReactElement, useRef } from 'react';
 import type { Playhead } from '../../../../simulator/timeline/playhead.ts';
 import { hueStyle } from '../../../shared/drawing/epoch.ts';
-import { useLoaded } from '../../../shared/drawing/loaded.ts';
 import { memoByShape } from '../../../shared/drawing/memo.ts';
 import { type Entrance, useEntrance } from '../../../shared/motion/entrance.ts';
 import { Cell } from '../../../shared/value/Cell.tsx';
 import type { CellShape } from '../../../shared/value/cell-shape.ts';
-import { lazyPart } from '../../../ui/lazy.tsx';
 import type { HoldingsDisplay, HoldingsShape } from './display.ts';
+import type { Seals } from './Seals.tsx';
 import type { Status } from './status.ts';
 import './holdings.css';
-
-const loadSeals = async () => (await import('./Seals.tsx')).Seals;
-const Seals = lazyPart(loadSeals);
 
 function Entry({
   cell,
@@ -42,10 +38,8 @@ function StatusLine({ text, votes }: Status): ReactElement {
 function NodeHoldingsView({
   shape,
   playhead,
-}: {
-  readonly shape: HoldingsShape;
-  readonly playhead: Playhead;
-}): ReactElement {
+  Seals,
+}: Omit<Props, 'display'> & { readonly shape: HoldingsShape }): ReactElement {
   const { id, place, from, slots, status, seals, hasIndexes, isDown, cellHeight, says } = shape;
   const { x, y, width, height, side } = place;
   // An entry goes on from the node that received it into the log.
@@ -85,7 +79,7 @@ function NodeHoldingsView({
           ))}
         </div>
       )}
-      {seals && <Seals {...{ seals, arrival }} />}
+      {seals && Seals && <Seals {...{ seals, arrival }} />}
       {status && <StatusLine {...status} />}
     </div>
   );
@@ -95,17 +89,15 @@ const NodeHoldings = memoByShape(NodeHoldingsView, 'shape');
 
 interface Props {
   readonly display: HoldingsDisplay;
+  /** Undefined until it has loaded. */
+  readonly Seals: typeof Seals | undefined;
   readonly playhead: Playhead;
 }
 
-export function Holdings({ display, playhead }: Props): ReactElement {
-  // They should be there before the first vote lands.
-  useLoaded(display.hasSeals ? loadSeals : undefined);
-  return (
-    <>
-      {display.shapes.map((shape) => (
-        <NodeHoldings key={shape.id} {...{ shape, playhead }} />
-      ))}
-    </>
-  );
-}
+export const Holdings = ({ display, ...props }: Props): ReactElement => (
+  <>
+    {display.shapes.map((shape) => (
+      <NodeHoldings key={shape.id} shape={shape} {...props} />
+    ))}
+  </>
+);

@@ -1,26 +1,14 @@
 /** A certificate as a row of slots, which the seals of its signers fill. */
 import { type ReactElement, useRef } from 'react';
-import type { EntryCertificate } from '../../../../engine/view-model.ts';
 import type { NodeId } from '../../../../engine/world.ts';
-import { type Hue, hueStyle } from '../../../shared/drawing/epoch.ts';
+import { hueStyle } from '../../../shared/drawing/epoch.ts';
 import { textWidth } from '../../../shared/drawing/text-width.ts';
 import { type Entrance, useEntrance } from '../../../shared/motion/entrance.ts';
 import { SEAL } from './layout.ts';
+import type { SealsShape } from './seals-shape.ts';
 import './seals.css';
 
-export interface SealsShape {
-  readonly certificates: readonly EntryCertificate[];
-  readonly hue: Hue;
-  /** Names the entry, if the log shows several. */
-  readonly of: string | undefined;
-  /** The node knows that the entry is committed. */
-  readonly isOver: boolean;
-  /** An open question may ask how many signers it takes. */
-  readonly hidesNeeded: boolean;
-  /** In px: the most that a row may take, and the size of its text. */
-  readonly room: number;
-  readonly em: number;
-}
+export { sealsOf } from './seals-shape.ts';
 
 interface Props {
   readonly seals: SealsShape;

@@ -1,6 +1,4 @@
 /** What each node holds: the end of its log, and below it what it has lost, what it has counted, or its role. */
-import type { EntryCertificate } from '../../../../engine/view-model.ts';
-import { listInWords } from '../../../../engine/words.ts';
 import { type NodeId, nodeOf } from '../../../../engine/world.ts';
 import type { Annotations } from '../../../shared/arrows/annotations.ts';
 import type { Footprint } from '../../../shared/arrows/placement.ts';
@@ -11,9 +9,8 @@ import { cellAt, knows, type LogSource, readLogs } from '../../../shared/value/e
 import type { HoldingsPlace, NetworkLayout } from '../layout.ts';
 import { statusesOf } from '../logs/servers.ts';
 import type { NodeShape } from '../node-shape.ts';
-import { inArrivalOrder } from './arrival-order.ts';
 import { INDEX_LINE, OMITTED, SEAL_ROW, STATUS_LINE } from './layout.ts';
-import type { SealsShape } from './Seals.tsx';
+import type { sealsOf, SealsShape } from './seals-shape.ts';
 import { type Slot, slotsOf } from './slots.ts';
 import { type Status, statusOf } from './status.ts';
 
@@ -36,19 +33,11 @@ export interface HoldingsDisplay {
   /** The author's labels for entries. */
   readonly notes: Annotations['notes'];
   readonly footprints: readonly Footprint[];
-  readonly hasSeals: boolean;
 }
 
-interface CountedEntry extends Pick<SealsShape, 'hue' | 'of' | 'isOver'> {
+export interface CountedEntry extends Pick<SealsShape, 'hue' | 'of' | 'isOver'> {
   readonly index: number;
 }
-
-const certificateInWords = (
-  { name, signers, needed, dissenters }: EntryCertificate,
-  hidesNeeded: boolean,
-): string =>
-  `${name}: signed by ${listInWords(signers)}${hidesNeeded ? '' : needed > signers.length ? `, needs ${needed}` : ', a certificate'}` +
-  (dissenters.length > 0 ? `, while ${listInWords(dissenters)} signed another value` : '');
 
 const widthOf = (slots: readonly Slot[]): number =>
   slots.reduce((sum, { width, omitted }) => sum + width + CELL_GAP + (omitted > 0 ? OMITTED : 0), 0);
@@ -70,7 +59,7 @@ function footprintOf(shape: HoldingsShape): Footprint {
   return { x, y: place.y - (place.height - height) / 2, width, height };
 }
 
-/** `em` is the size of the figure's smallest text. */
+/** `em` is the size of the figure's smallest text. Without `signed`, votes are counted as dots. */
 export function holdingsDisplay(
   source: LogSource,
   layout: NetworkLayout,
@@ -78,6 +67,7 @@ export function holdingsDisplay(
   marks: Marks,
   em: number,
   isPlaying = false,
+  signed?: typeof sealsOf,
 ): HoldingsDisplay {
   const { viewModel, moment } = source;
   const { world } = moment;
@@ -100,24 +90,12 @@ export function holdingsDisplay(
     return [...entries.filter(({ isOver }) => !isOver), ...(marks.hidesHints ? [] : entries.slice(-1))];
   }
 
+  const rows = signed && layout.sealRows;
   const hidesNeeded = marks.hidesHints === true;
   const votesAt = (id: NodeId, counted: readonly CountedEntry[]): Parameters<typeof statusOf>[1]['votes'] =>
     counted.flatMap(({ index, ...entry }) => {
       const count = viewModel.votes?.(nodeOf(world, id), index, world);
       return count ? { ...count, ...entry, ...(hidesNeeded && { needed: 0 }) } : [];
-    })[0];
-
-  /** Once an entry is committed, words take the row of its first certificate. */
-  const sealsAt = (
-    id: NodeId,
-    counted: readonly CountedEntry[],
-    words: Status | undefined,
-  ): SealsShape | undefined =>
-    counted.flatMap(({ index, isOver, ...entry }) => {
-      const rows = layout.sealRows! - Number(isOver && words !== undefined);
-      const all = rows > 0 ? viewModel.certificates!(nodeOf(world, id), index, world) : [];
-      const certificates = all.slice(-rows).map((one) => inArrivalOrder(one, id, index, source));
-      return all.length > 0 ? { ...entry, certificates, isOver, hidesNeeded, room, em } : [];
     })[0];
 
   const shapes = nodes.flatMap((shape): readonly HoldingsShape[] => {
@@ -132,15 +110,17 @@ export function holdingsDisplay(
       : statusOf(shape, {
           ...{ em, isPlaying, room: place.width, isBrief: layout.tight },
           statuses: statuses.get(id)!,
-          votes: layout.sealRows ? undefined : votesAt(id, counted),
+          votes: rows ? undefined : votesAt(id, counted),
         });
-    const seals = layout.sealRows ? sealsAt(id, counted, words) : undefined;
+    const seals = rows
+      ? signed(source, id, counted, { rows, hasWords: !!words, hidesNeeded, room, em })
+      : undefined;
     const status = seals?.isOver === false ? undefined : words;
     if (slots.length === 0 && !status) return [];
     const entries = slots.map(({ says }) => says).filter(Boolean);
     const says = [
       ...(entries.length > 0 || slots.length === 0 ? entries : [`${id}: no entries`]),
-      ...(seals?.certificates.map((one) => certificateInWords(one, hidesNeeded)) ?? []),
+      seals?.says,
       status?.says,
     ];
     return [
@@ -163,7 +143,6 @@ export function holdingsDisplay(
       : [];
   return {
     shapes,
-    hasSeals: layout.sealRows !== undefined,
     footprints: shapes.map(footprintOf),
     notes: labeled.flatMap(({ node, indexes, label }, i) => {
       const shape = shapes.find(({ id }) => id === node);

@@ -8,6 +8,7 @@ import { quorumsAt } from '../../../shared/subject/quorums-at.ts';
 import { networkDisplay } from '../display.ts';
 import { holdingsDisplay } from './display.ts';
 import { layoutWithLogs } from './layout.ts';
+import { sealsOf } from './seals-shape.ts';
 
 const SETUP = setupOf(pbft, { nodes: { server: 4, client: 2 }, held: true });
 const LAYOUT = layoutWithLogs(876, 480, SETUP.cluster, false, false, true)!;
@@ -29,7 +30,15 @@ function ringOf(run: Run, index = latest(run).index, marks = NO_MARKS) {
   const moment = branch.moments[index]!;
   const quorums = quorumsAt(pbft.viewModel, branch, index);
   const ring = networkDisplay(moment.world, pbft.viewModel, LAYOUT, quorums);
-  const { shapes } = holdingsDisplay({ ...pbft, moment, branch }, LAYOUT, ring.nodeShapes, marks, 12, true);
+  const { shapes } = holdingsDisplay(
+    { ...pbft, moment, branch },
+    LAYOUT,
+    ring.nodeShapes,
+    marks,
+    12,
+    true,
+    sealsOf,
+  );
   return { ...ring, quorums, at: (node: string) => shapes.find(({ id }) => id === node) };
 }
 
