@@ -4,6 +4,7 @@ import { type Picture, type SystemPicture, systemPicture } from '../../course/le
 import { load } from '../../engine/on-demand.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import type { CampView, CampViewProps } from '../../views/figures/camp/View.tsx';
+import { fetchSeals } from '../../views/figures/network/holdings/load-seals.ts';
 import { completeViewModel } from '../../views/shared/drawing/complete-view-model.ts';
 import type { ValencyView } from '../../views/figures/valency/View.tsx';
 import type { TicketOfficeView } from '../../views/figures/ticket-office/View.tsx';
@@ -53,6 +54,7 @@ export async function withFigure<P extends Protocol | undefined>(
   const { viewModel } = protocol;
   const starts = first ? [first.focus] : (['network', viewModel.boardNodes ? 'ledger' : 'logs'] as const);
   await Promise.all(starts.map((focus) => fetchPicture[systemPicture(viewModel, focus)]()));
+  if (protocol.viewModel.certificates) await fetchSeals();
   // Prefetch the rest of the view model for the panels, and the reasons for explanations.
   Promise.all([completeViewModel(protocol.viewModel), load(protocol.teaching)]).catch(() => undefined);
   return protocol;

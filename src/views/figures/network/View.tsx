@@ -93,18 +93,18 @@ export function NetworkView(props: NetworkProps): ReactElement {
     !(compact && hasLogsPanel) &&
     server !== undefined &&
     viewModel.log(nodeOf(world, server)) !== undefined;
-  const hasSeals = viewModel.certificates !== undefined;
+  const seals = useLoaded(viewModel.certificates && loadSeals);
+  const layLogs = seals?.layoutWithSeals ?? layoutWithLogs;
   // Where the logs do not fit, neither do captions.
   const layRing = compact || hasLogs ? smallNetwork : networkLayout;
   const layout = useMemo(() => {
     if (!size || size.width <= 0 || size.height <= strip) return undefined;
-    const withLogs =
-      hasLogs && layoutWithLogs(size.width, size.height - strip, cluster, compact, areClientsApart, hasSeals);
+    const withLogs = hasLogs && layLogs(size.width, size.height - strip, cluster, compact, areClientsApart);
     if (withLogs) return withLogs;
     return rows === undefined
       ? layRing(size.width, size.height - strip, cluster, cards.split(' '), areClientsApart)
       : rowsLayout(size.width, size.height - strip, JSON.parse(rows) as readonly RowOfNodes[], compact);
-  }, [size, strip, cluster, compact, rows, cards, layRing, areClientsApart, hasLogs, hasSeals]);
+  }, [size, strip, cluster, compact, rows, cards, layRing, areClientsApart, hasLogs, layLogs]);
   const fonts = useFontSizes(root);
   const lazyModel = useLoaded(viewModel.lazy?.load);
   const members = useMemo(
@@ -131,7 +131,6 @@ export function NetworkView(props: NetworkProps): ReactElement {
     [world, branch, moment.index, viewModel, layout, quorums, isPaired, ofSets],
   );
   const isPlaying = usePausedTime(playhead) === undefined && !props.isManual;
-  const seals = useLoaded(hasSeals ? loadSeals : undefined);
   const held = useMemo(
     () =>
       layout?.cellSize && display

@@ -4,10 +4,11 @@ import type { NodeId } from '../../../../engine/world.ts';
 import { hueStyle } from '../../../shared/drawing/epoch.ts';
 import { textWidth } from '../../../shared/drawing/text-width.ts';
 import { type Entrance, useEntrance } from '../../../shared/motion/entrance.ts';
-import { SEAL } from './layout.ts';
+import { SEAL } from './seals-layout.ts';
 import type { SealsShape } from './seals-shape.ts';
 import './seals.css';
 
+export { layoutWithSeals } from './seals-layout.ts';
 export { sealsOf } from './seals-shape.ts';
 
 interface Props {

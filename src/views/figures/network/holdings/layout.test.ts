@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { createCluster } from '../../../../engine/world.ts';
 import { overlaps } from '../../../shared/arrows/placement.ts';
 import { layoutWithLogs } from './layout.ts';
+import { layoutWithSeals } from './seals-layout.ts';
 
 const named = (prefix: string, kind: string, length: number) =>
   Array.from({ length }, (_, i) => [`${prefix}${i + 1}`, kind] as const);
@@ -38,7 +39,7 @@ it.each([
 
 it('has less room for seals on a smaller screen, and gives them up before the logs', () => {
   const rowsFor = (width: number, height: number, servers: number) =>
-    layoutWithLogs(width, height, clusterOf(servers, 1), false, false, true)!.sealRows;
+    layoutWithSeals(width, height, clusterOf(servers, 1))!.sealRows;
   expect([rowsFor(876, 480, 4), rowsFor(876, 480, 7), rowsFor(390, 354, 4)]).toEqual([2, 1, 1]);
   expect(rowsFor(390, 290, 7)).toBeUndefined();
 });

@@ -23,12 +23,10 @@ import { WORDED_RADIUS } from '../node-shape.ts';
 
 /** The line of indexes above the first server's cells, and the line of votes or words below every server's. */
 export const [INDEX_LINE, STATUS_LINE] = [14, 20];
-/** The width that a seal takes with its signer's name, and with its number alone. */
-export const SEAL = { named: 22, brief: 15 };
 /** The height of a row of seals. */
 export const SEAL_ROW = 24;
-/** A larger cluster shows only the current phase. */
-const MOST_WITH_TWO_ROWS = 4;
+/** A narrower figure has fewer words. */
+export const TIGHT = 520;
 /** The width of the number of entries that are left out. */
 export const OMITTED = 22;
 /** Around a node, for its timer's ring. */
@@ -172,21 +170,20 @@ function arranged(
   return { places, score };
 }
 
-/** Undefined if the frame is too small. With `areClientsApart`, two clients get opposite corners. `hasSeals`: votes are signed. */
+/** Undefined if the frame is too small. With `areClientsApart`, two clients get opposite corners. `below` is the room under the cells. */
 export function layoutWithLogs(
   width: number,
   height: number,
   cluster: Cluster,
   isCompact = false,
   areClientsApart = false,
-  hasSeals = false,
+  below = STATUS_LINE,
 ): NetworkLayout | undefined {
   const ring = cluster.byKind.get(ringKind(cluster)) ?? [];
   const aside = cluster.ids.filter((id) => !ring.includes(id));
-  const tight = isCompact || width < 520;
+  const tight = isCompact || width < TIGHT;
   const cellSize = width >= 720 && height >= 340 && ring.length <= 7 ? 17 : 13;
   const largest = clamp(Math.min(height / (isCompact ? 7 : 11), width / 12), MIN_RADIUS, isCompact ? 34 : 46);
-  const sealRows = !hasSeals ? 0 : tight || ring.length > MOST_WITH_TWO_ROWS ? 1 : 2;
   let best: ReturnType<typeof arranged>;
   for (const radius of new Set(
     [largest, Math.max(WORDED_RADIUS, 0.8 * largest), Math.max(MIN_RADIUS, 0.65 * largest)].map(Math.round),
@@ -194,7 +191,7 @@ export function layoutWithLogs(
     for (const columns of [3, 2, 1.2, 0.9]) {
       const log = {
         width: Math.ceil(columns * (2.35 * cellSize + 14)) + OMITTED,
-        height: cellHeight(cellSize) + (hasSeals ? 4 + sealRows * SEAL_ROW : STATUS_LINE),
+        height: cellHeight(cellSize) + below,
       };
       for (const x of [log.width + 8, Math.max(0, log.width / 2 - radius)])
         for (const y of [0, log.height + 2])
@@ -209,15 +206,10 @@ export function layoutWithLogs(
             if (found && (!best || found.score > best.score)) best = found;
           }
     }
-  // A certificate has the signatures of more than two thirds. Where those do not fit, dots do.
-  const sealsWidth = SEAL.brief * Math.floor((2 * ring.length) / 3 + 1);
-  if (hasSeals && sealsWidth > (best?.places[0]!.holdings!.width ?? 0))
-    return layoutWithLogs(width, height, cluster, isCompact, areClientsApart);
   if (!best) return undefined;
   const { places } = best;
   return {
     ...{ width, height, ring, aside, tight, cellSize },
-    ...(hasSeals && { sealRows }),
     places: new Map([...ring, ...aside].map((id, i) => [id, places[i]!])),
     captions: new Map(ring.map((id, i) => [id, { at: places[i]!.holdings!, radius: cellSize }])),
     small: isCompact,

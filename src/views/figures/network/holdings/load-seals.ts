@@ -3,4 +3,7 @@ import { preload } from '../../../shared/drawing/loaded.ts';
 import { loads } from '../../../ui/lazy.tsx';
 
 export const loadSeals = () => import('./Seals.tsx');
-loads.add(() => preload(loadSeals).catch(() => undefined));
+
+/** If it fails, votes are dots. */
+export const fetchSeals = (): Promise<unknown> => preload(loadSeals).catch(() => undefined);
+loads.add(fetchSeals);

@@ -7,11 +7,11 @@ import { NO_MARKS } from '../../../shared/subject/marks.ts';
 import { quorumsAt } from '../../../shared/subject/quorums-at.ts';
 import { networkDisplay } from '../display.ts';
 import { holdingsDisplay } from './display.ts';
-import { layoutWithLogs } from './layout.ts';
+import { layoutWithSeals } from './seals-layout.ts';
 import { sealsOf } from './seals-shape.ts';
 
 const SETUP = setupOf(pbft, { nodes: { server: 4, client: 2 }, held: true });
-const LAYOUT = layoutWithLogs(876, 480, SETUP.cluster, false, false, true)!;
+const LAYOUT = layoutWithSeals(876, 480, SETUP.cluster)!;
 const ORDERED = [
   'submit X=1 to C1',
   'S1 receives REQUEST from C1',
