@@ -1,7 +1,7 @@
 /** A lecturer leaves the script of a demonstration, and gets back with a clicker. */
 import { expect, type Page } from '@playwright/test';
 import { demosOnFile } from '../tools/demos/demos-on-file.ts';
-import { diceOf } from '../tools/testing/random-faults.ts';
+import { diceOf } from '../tools/testing/dice.ts';
 import { mistakesOf, navigate, test } from './helpers.ts';
 import { button, openPresenter } from './lecture-helpers.ts';
 import { stopOutlinesOf } from '../src/course/lesson/stops.ts';

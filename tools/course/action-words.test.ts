@@ -11,7 +11,8 @@ import { eventAt } from '../../src/simulator/timeline/timeline.ts';
 import { actionInWords, actionWords, offeredWords } from '../../src/views/narration/action.ts';
 import { course, protocols } from '../release/test-support.ts';
 import { offersIn } from '../testing/menu-offers.ts';
-import { diceOf, labWhatIf } from '../testing/random-faults.ts';
+import { labWhatIf } from '../testing/random-faults.ts';
+import { diceOf } from '../testing/dice.ts';
 import { courseChallenges } from './challenges.ts';
 
 const BROKEN = /undefined|NaN|\[object|^Action|^$| {2}| $|\.\.$|a node’s|its receiver/;

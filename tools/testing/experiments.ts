@@ -10,8 +10,7 @@ import { suggestedPartition } from '../../src/playback/lab/suggested-partition.t
 import { leaderIn, workloadOf } from '../../src/playback/lab/workload.ts';
 import { protocols } from '../../src/protocols/index.ts';
 import { act, advance, forkRun, latest, type Run, tick } from '../../src/simulator/drivers/run.ts';
-import { type Dice, pick } from './dice.ts';
-import { diceOf } from './random-faults.ts';
+import { diceOf, type Dice, pick } from './dice.ts';
 
 export type MoveName =
   | 'crash the leader'

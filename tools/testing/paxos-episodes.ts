@@ -4,8 +4,7 @@ import { openScenario } from '../../src/playback/player/scenario.ts';
 import { paxos } from '../../src/protocols/paxos/paxos.ts';
 import { act, latest, type Run, tick } from '../../src/simulator/drivers/run.ts';
 import { userActionsOf, writeUserActions } from '../../src/simulator/timeline/user-actions.ts';
-import { pick } from './dice.ts';
-import { diceOf } from './random-faults.ts';
+import { diceOf, pick } from './dice.ts';
 
 export interface Episode {
   readonly run: Run;

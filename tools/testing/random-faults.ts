@@ -1,7 +1,6 @@
 /** Makes a what-if of a run, by applying seeded random actions from the menus. */
 import { act, advance, forkRun, latest, type Run, type Workload } from '../../src/simulator/drivers/run.ts';
 import type { Protocol } from '../../src/engine/protocol.ts';
-import { roll } from '../../src/engine/random.ts';
 import type { OutcomeQuery } from '../../src/playback/explanation/analysis/futures.ts';
 import { workloadOf } from '../../src/playback/lab/workload.ts';
 import { type Dice, pick } from './dice.ts';
@@ -11,12 +10,6 @@ import { randomSetup, submitSetup } from './random-setup.ts';
 export interface SampledWhatIf extends OutcomeQuery {
   /** Where it starts, and what was done. */
   readonly name: string;
-}
-
-export function diceOf(seed: number, name: string): Dice {
-  const salt = Array.from(name, (letter) => letter.charCodeAt(0)).reduce((a, b) => a + b);
-  let draws = 0;
-  return (bound) => Math.floor(roll(seed, salt, 0, draws++) * bound);
 }
 
 /** Readers try these most often. Any other family of actions has the weight 1. */

@@ -1,8 +1,8 @@
 /** Whatever a lab's menus offer can be done, and the run that follows can be played, drawn and explained. */
 import { describe, expect, it } from 'vitest';
-import { type Dice, pick } from '../../../tools/testing/dice.ts';
+import { diceOf, type Dice, pick } from '../../../tools/testing/dice.ts';
 import { type Offer, offersIn } from '../../../tools/testing/menu-offers.ts';
-import { advanceSome, diceOf, randomOffer } from '../../../tools/testing/random-faults.ts';
+import { advanceSome, randomOffer } from '../../../tools/testing/random-faults.ts';
 import {
   type NamedSetup,
   randomSetup,

@@ -3,7 +3,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { lessonsOnFile } from '../../../tools/course/lessons-on-file.ts';
 import { fakeTime } from '../../../tools/testing/fake-time.ts';
 import { onScreen, playFor } from '../../../tools/testing/players.ts';
-import { diceOf } from '../../../tools/testing/random-faults.ts';
+import { diceOf } from '../../../tools/testing/dice.ts';
 import { addressOf, type LessonRoute, openLesson } from '../../stored/links/open-lesson.ts';
 import { messageActionsOf } from '../../app/workbench/action-menus.ts';
 import { nodeActionsOf } from '../../app/workbench/node-actions.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { diceOf } from '../../../../tools/testing/random-faults.ts';
+import { diceOf } from '../../../../tools/testing/dice.ts';
 import { linkedWhatIf } from '../../../../tools/testing/what-ifs.ts';
 import { allProtocols } from '../../../protocols/index.ts';
 import { act, advance, latest, tick } from '../../../simulator/drivers/run.ts';
