@@ -84,7 +84,7 @@ function AdoptionsView({ adoptions }: Pick<BallotsDisplay, 'adoptions'>): ReactE
     <svg className="ballot-adoptions">
       {adoptions.map(({ path, isIgnored }, i) => (
         <g key={i} data-ignored={isIgnored || undefined}>
-          <circle cx={path[0]!.x} cy={path[0]!.y} r="3" />
+          <circle cx={path[0]!.x} cy={path[0]!.y} r="4" />
           <path className="ballot-adoption" d={pathThrough(path)} />
           {!isIgnored && <path d={arrowhead(path.at(-1)!, { x: 1, y: 0 }, 8, 0.45)} />}
         </g>

@@ -26,7 +26,7 @@ interface Span extends Pick<BallotColumn, 'kind' | 'width'> {
 
 /** The least widths: of each phase in an open column, of a narrow one with votes and without, and of a fold. */
 const ROOMY = { phase: 76, voted: 40, empty: 28, fold: 24, gap: 6 };
-const TIGHT = { phase: 53, voted: 31, empty: 20, fold: 14, gap: 3 };
+const TIGHT = { phase: 49, voted: 30, empty: 20, fold: 7, gap: 2 };
 /** What a phase and a narrow column may grow to. */
 const [WIDEST_PHASE, WIDEST_NARROW] = [96, 64];
 /** No room holds more columns than this. */
@@ -59,8 +59,8 @@ function byImportance(
       votesIn(ballot).length > 0,
       ballot.replies?.some(({ isAwaited }) => isAwaited) === true,
       ballot.chosen || votesIn(ballot).some(({ isOverwritten }) => !isOverwritten),
-      i === firstChoice || i === firstViolation,
       ballot.epoch.number === adopted,
+      i === firstChoice || i === firstViolation,
       named.some((part) => part.ballot === ballot),
     ].lastIndexOf(true);
   const ranked = ballots.flatMap((ballot, i) => (i === focus ? [] : { i, rank: rankOf(ballot, i) }));
@@ -87,7 +87,7 @@ export function columnsOf(
   const kinds = new Map<number, BallotColumn['kind']>([[focus, 'open']]);
   const widthOf = (kind: BallotColumn['kind'], ballot: LedgerRow): number => {
     const number = textWidth(String(ballot.epoch.number), 'sans-measured', 13);
-    if (kind === 'open') return Math.max(phases * least.phase, number + 86);
+    if (kind === 'open') return Math.max(phases * least.phase, number + 84);
     return Math.max(number + 2, votesIn(ballot).length > 0 ? least.voted : least.empty);
   };
   const arranged = (): readonly Span[] =>

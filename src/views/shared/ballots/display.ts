@@ -94,7 +94,7 @@ export function ballotsDisplay(request: BallotRequest): BallotsDisplay {
       y: rowMiddle(frame, ledger.columns.indexOf(report.node)) - height / 2,
     };
     // The line runs above the row and between two columns, so it covers nothing.
-    const [level, gutter] = [start.y - clamp((frame.rowHeight - height) / 2, 2, 10), left - gapOf(room) / 2];
+    const [level, gutter] = [start.y - clamp((frame.rowHeight - height) / 2, 2, 14), left - gapOf(room) / 2];
     const end = { x: left + shapes[i]!.x - shapes[i]!.cellWidth / 2 - 1, y: proposalLevel(frame) + 7 };
     const path = [start, { ...start, y: level }, { x: gutter, y: level }, { x: gutter, y: end.y }, end];
     return [{ path, isIgnored: report.isIgnored }];

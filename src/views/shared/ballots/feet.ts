@@ -22,8 +22,11 @@ const valueOf = (ballot: LedgerRow): string | undefined =>
 function textsOf(ballot: LedgerRow, { outcome, kind }: ColumnShape, { rows }: Ledger): readonly string[] {
   const count = `${votersOf(ballot).length} of ${ballot.cells.length}`;
   if (!outcome) return kind === 'open' ? [`${count} accepted`, count] : [count];
+  const precedes = ({ violates, epoch }: LedgerRow): boolean =>
+    !violates || epoch.number < ballot.epoch.number;
   const isSecond =
-    outcome === 'violation' && rows.some((one) => one.chosen && valueOf(one) !== valueOf(ballot));
+    outcome === 'violation' &&
+    rows.some((one) => one.chosen && precedes(one) && valueOf(one) !== valueOf(ballot));
   const chosen = isSecond ? 'also chosen' : 'chosen';
   return [...(kind === 'open' ? [`${count}: ${chosen}`] : []), chosen, 'chosen'];
 }

@@ -40,7 +40,7 @@ const [STEM_PITCH, PITCH, STRIP] = [34, 30, 34];
 /** The heights of a lane: for a finger, with room to spare, and at the least. */
 const [TAPPED, ROOMY, TIGHT] = [24, 23, 18];
 /** The room that lanes leave for the acceptors, an open column and a narrow one. */
-const BALLOTS = 180;
+const BALLOTS = 176;
 const MOST_LANES = 5;
 const HIGHEST_ROW = 132;
 
@@ -60,7 +60,7 @@ export function boardLayout(
       ? 0
       : ends === 'stems'
         ? 6 + (others.length - 0.5) * stemPitch + stretch
-        : Math.min(0.45 * width, width - BALLOTS, 230);
+        : Math.min(0.435 * width, width - BALLOTS, 230);
   const hasStrip = ends === 'none' || (ends === 'names' && laneEnd / others.length < PITCH);
   const top = hasStrip ? STRIP : 0;
   const pitch =

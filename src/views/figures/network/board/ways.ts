@@ -34,7 +34,7 @@ export function waysOf(layout: BoardLayout, row: number, y: number, links: reado
     const [senders, receivers] = [namesOf(links.map(({ from }) => from)), namesOf(links.map(({ to }) => to))];
     const [left, right] = [
       Math.max(stretch[0] - 10, widthOf(senders) + 6),
-      layout.frame.left - widthOf(receivers) - 8,
+      layout.frame.start - widthOf(receivers) - 6,
     ];
     return {
       paths: links.map(() => [
@@ -43,7 +43,7 @@ export function waysOf(layout: BoardLayout, row: number, y: number, links: reado
       ]),
       addresses: [
         { text: senders, x: left - 3, y },
-        { text: receivers, x: layout.frame.left - 5, y },
+        { text: receivers, x: layout.frame.start, y },
       ],
       stretch: [left + 2, right - 10],
       isLeftward: false,
