@@ -7,7 +7,7 @@ import { MarksContext, NO_MARKS } from '../../views/shared/subject/marks.ts';
 import type { Panel } from '../../course/lesson/lesson.ts';
 import { type Picture, usualPicture } from '../../course/lesson/picture.ts';
 import type { Player } from '../../playback/player/player.ts';
-import { receivedOf } from '../../views/panels/received/table-cache.ts';
+import { receivedOf } from '../../views/shared/value/received-cache.ts';
 import type { Selection } from '../../views/shared/input/selection.ts';
 import { MainPicture } from './MainPicture.tsx';
 import { GlideArea } from '../../views/shared/motion/GlideArea.tsx';

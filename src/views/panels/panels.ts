@@ -6,7 +6,7 @@ import { lazyPart } from '../ui/lazy.tsx';
 import { LogsView } from './logs/View.tsx';
 import type { PanelKind } from './Panel.tsx';
 import { QuorumProgressView } from './quorum-progress/View.tsx';
-import { receivedOf } from './received/table-cache.ts';
+import { receivedOf } from '../shared/value/received-cache.ts';
 
 const FEW_ENTRIES = 4;
 

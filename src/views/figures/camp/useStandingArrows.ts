@@ -2,7 +2,7 @@
 import { type RefObject, useMemo, useState } from 'react';
 import type { NodeId } from '../../../engine/world.ts';
 import { endOf, type MessageRecord } from '../../../simulator/timeline/messages.ts';
-import { receivedOf } from '../../panels/received/table-cache.ts';
+import { receivedOf } from '../../shared/value/received-cache.ts';
 import type { ArrowTrail } from '../../shared/arrows/annotations.ts';
 import type { PlacedLabel } from '../../shared/arrows/labels.ts';
 import { useFontSizes } from '../../shared/drawing/font-sizes.ts';

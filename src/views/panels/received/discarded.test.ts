@@ -6,7 +6,7 @@ import type { Protocol } from '../../../engine/protocol.ts';
 import { generals } from '../../../protocols/generals/generals.ts';
 import { signed } from '../../../protocols/generals/signed.ts';
 import { type ReceivedDisplay, receivedDisplay } from './display.ts';
-import { receivedOf } from './table-cache.ts';
+import { receivedOf } from '../../shared/value/received-cache.ts';
 
 function tableAfter(protocol: Protocol, lines: readonly string[], viewpoint?: string): ReceivedDisplay {
   const run = startRun(

@@ -2,7 +2,7 @@
 import type { ReceivedCell, ReceivedRow, ViewModel, ValueDisplay } from '../../../engine/view-model.ts';
 import type { NodeId, World } from '../../../engine/world.ts';
 import { type Hue, hueOfTone } from '../../shared/drawing/epoch.ts';
-import { receivedOf } from './table-cache.ts';
+import { receivedOf } from '../../shared/value/received-cache.ts';
 
 const countsAsText = (as: string, why: string): string => `counts as ${as}${why ? `, ${why}` : ''}`;
 
