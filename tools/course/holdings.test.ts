@@ -49,14 +49,17 @@ const stops = (path: string, width?: number) =>
   });
 
 it('shows which side of a partition commits, and the count that the other lacks', () => {
-  const { says, notes } = stops('five-servers/two').at(-1)!;
+  const { says, notes, marks } = stops('five-servers/two').at(-1)!;
   expect(says[0]).toBe(
     '1: X=5, committed, reported to C2; 2: Y=8, committed; 3: Z=1, conflicts with S3; acks: 2, needs 3',
   );
   expect(says[3]).toBe(
     '1: X=5, committed, reported to C2; 2: Y=8, committed; 3: Z=2, committed, reported to C2',
   );
-  expect(notes.map(({ node }) => node)).toEqual(['S1', 'S3']);
+  expect(notes.map(({ node }) => node)).toEqual(['S1']);
+  expect(marks.subject?.quorums).toEqual([
+    { members: ['S3', 'S4', 'S5'], label: '3 of 5: committed', isCommitted: true },
+  ]);
 });
 
 it.each([876, 390])(
