@@ -17,8 +17,11 @@ const PROTOCOL_LIST = /\/src\/protocols\/index\.ts$/;
 /** The other pictures with which a lesson may begin, and the home page. */
 const OTHER_STARTS = /\/(figures\/(camp|ticket-office|valency)\/View|HomePage)\.tsx$/;
 
-/** A module that this many protocols import goes with the engine. */
+/** A module that this many protocols import goes with the engine, or else into one chunk for all of them. */
 const MANY_PROTOCOLS = 4;
+
+/** Their lessons are nearest to the size limit, so the engine's chunk has no protocol's code that both can do without. */
+const LARGEST_STARTS = /\/src\/protocols\/(raft\/raft|paxos\/paxos)\.ts$/;
 
 /** Shared code below this size, in characters with its comments, gets no file of its own. */
 const SMALL = 2500;
@@ -42,16 +45,21 @@ function assignChunks(build: Rolldown.PluginContext): ReadonlyMap<string, string
     .flatMap((id) => modules.get(id)!.dynamicallyImportedIds)
     .map((id) => neededBy([id]));
   const [ring, logs] = [neededBy(named(RING)), neededBy(named(LOGS))];
+  const common = [...modules.keys()].filter(
+    (id) => protocols.filter((one) => one.has(id)).length >= MANY_PROTOCOLS,
+  );
+  const inLargestStarts = neededBy(named(LARGEST_STARTS));
 
   const chunkOf = new Map<string, string>();
   const everywhere = neededBy([
     ...named(FIRST_PAGES),
     ...named(/\/node_modules\/react-dom\/client\.js$/),
     ...[...ring].filter((id) => logs.has(id)),
-    ...[...modules.keys()].filter((id) => protocols.filter((one) => one.has(id)).length >= MANY_PROTOCOLS),
+    ...common.filter((id) => inLargestStarts.has(id)),
   ]);
   // A chunk runs as a whole, so a worker's must have nothing of the page.
   for (const id of everywhere) chunkOf.set(id, inWorkers.has(id) ? 'simulator' : 'workbench');
+  for (const id of common) if (!everywhere.has(id)) chunkOf.set(id, 'protocol-kit');
   const atStart = new Set([...neededBy(named(OTHER_STARTS)), ...protocols.flatMap((one) => [...one])]);
   for (const id of [...ring, ...logs])
     if (!chunkOf.has(id) && !inWorkers.has(id) && !atStart.has(id))
