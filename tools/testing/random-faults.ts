@@ -3,7 +3,7 @@ import { act, advance, forkRun, latest, type Run, type Workload } from '../../sr
 import type { Protocol } from '../../src/engine/protocol.ts';
 import type { OutcomeQuery } from '../../src/playback/explanation/analysis/futures.ts';
 import { workloadOf } from '../../src/playback/lab/workload.ts';
-import { type Dice, pick } from './dice.ts';
+import { type Dice, diceOf, pick } from './dice.ts';
 import { type Offer, offersIn } from './menu-offers.ts';
 import { randomSetup, submitSetup } from './random-setup.ts';
 
