@@ -41,10 +41,12 @@ async function gapBetween(one: Locator, other: Locator): Promise<number> {
   return Math.max(a.x - b.x - b.width, b.x - a.x - a.width, a.y - b.y - b.height, b.y - a.y - a.height);
 }
 
-async function expectMenuBeside(page: Page, pressed: Locator, id: string): Promise<void> {
+async function expectMenuBeside(page: Page, pressed: Locator, id: string, isGeneral = false): Promise<void> {
   await pressed.click();
   const menu = page.getByRole('dialog', { name: `Actions for ${id}` });
-  await expect(menu.getByRole('button').first()).toHaveText('Crash');
+  // The generals are about lies, so the traitor's button comes before Crash.
+  const leading = isGeneral ? [/^(Make it a traitor|Choose its lies…)$/, 'Crash'] : ['Crash'];
+  for (const [i, text] of leading.entries()) await expect(menu.getByRole('button').nth(i)).toHaveText(text);
   // Four actions, Inspect, and a row with More and Why?
   expect(await menu.getByRole('button').count()).toBeLessThanOrEqual(7);
   await expect(menu).toBeInViewport({ ratio: 1 });
@@ -294,7 +296,7 @@ for (const [width, height] of [
       await openLab(page, place);
       await expect(page.locator('.figure-panels:empty, .panels:empty')).toHaveCount(0);
       for (const one of await page.locator('.figure-main [data-node]').all())
-        await expectMenuBeside(page, one, (await one.getAttribute('data-node'))!);
+        await expectMenuBeside(page, one, (await one.getAttribute('data-node'))!, place === 'generals/four');
     }
     await openLab(page, 'raft/diverged');
     await button(page, 'Network').click();
