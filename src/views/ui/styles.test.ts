@@ -47,12 +47,15 @@ test('no rule selects any sibling of any element, which makes Chromium restyle a
   expect(sheets.filter((file) => /\* [+~] \*/.test(readFileSync(file, 'utf8')))).toEqual([]);
 });
 
+/** A file name in a comment would read as a class. */
+const withoutComments = (file: string): string => readFileSync(file, 'utf8').replaceAll(/\/\*.*?\*\//gs, '');
+
 /** The classes that are styled in the sheets below a folder. */
 const classesIn = (folder: string): readonly (readonly [name: string, file: string])[] =>
   sheets
     .filter((file) => file.startsWith(folder))
     .flatMap((file) =>
-      [...readFileSync(file, 'utf8').matchAll(/\.([a-z][\w-]*)(?=[^{}]*\{)/g)].map(
+      [...withoutComments(file).matchAll(/\.([a-z][\w-]*)(?=[^{}]*\{)/g)].map(
         ([, name = '']) => [name, file] as const,
       ),
     );
