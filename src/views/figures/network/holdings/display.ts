@@ -10,7 +10,7 @@ import type { HoldingsPlace, NetworkLayout } from '../layout.ts';
 import { statusesOf } from '../logs/servers.ts';
 import type { NodeShape } from '../node-shape.ts';
 import { INDEX_LINE, OMITTED, SEAL_ROW, STATUS_LINE } from './layout.ts';
-import type { sealsOf, SealsShape } from './seals-shape.ts';
+import type { CountedEntry, sealsOf, SealsShape } from './seals-shape.ts';
 import { type Slot, slotsOf } from './slots.ts';
 import { type Status, statusOf } from './status.ts';
 
@@ -33,10 +33,6 @@ export interface HoldingsDisplay {
   /** The author's labels for entries. */
   readonly notes: Annotations['notes'];
   readonly footprints: readonly Footprint[];
-}
-
-export interface CountedEntry extends Pick<SealsShape, 'hue' | 'of' | 'isOver'> {
-  readonly index: number;
 }
 
 const widthOf = (slots: readonly Slot[]): number =>

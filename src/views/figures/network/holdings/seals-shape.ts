@@ -4,7 +4,6 @@ import { listInWords } from '../../../../engine/words.ts';
 import { type NodeId, nodeOf } from '../../../../engine/world.ts';
 import type { Hue } from '../../../shared/drawing/epoch.ts';
 import type { LogSource } from '../../../shared/value/entries.ts';
-import type { CountedEntry } from './display.ts';
 
 export interface SealsShape {
   readonly certificates: readonly EntryCertificate[];
@@ -19,6 +18,10 @@ export interface SealsShape {
   readonly room: number;
   readonly em: number;
   readonly says: string;
+}
+
+export interface CountedEntry extends Pick<SealsShape, 'hue' | 'of' | 'isOver'> {
+  readonly index: number;
 }
 
 /** How many moments are searched. Older votes come first. */
