@@ -55,7 +55,7 @@ it.each(Object.keys(protocols))('%s labels no two message types alike', (id) => 
 });
 
 /** These have pictures of their own, which word their messages. */
-const OWN_PICTURES = ['paxos', 'pbft', 'generals', 'signed'];
+const OWN_PICTURES = ['paxos'];
 
 it.each(Object.keys(protocols).filter((id) => !OWN_PICTURES.includes(id)))(
   '%s reduces no message to initials',

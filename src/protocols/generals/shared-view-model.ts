@@ -81,7 +81,7 @@ export function orderMessageDisplay({
   const isLie = meant !== undefined && meant.value !== body.value;
   return {
     label: body.value,
-    glyph: body.value.charAt(0),
+    glyph: body.value,
     shape: 'request',
     tone: word.tone,
     value: word,

@@ -162,7 +162,7 @@ describe('nodes and messages', () => {
     const lie = world.inFlight.find(({ from, to }) => from === 'L3' && to === 'L1')!;
     expect(generals.viewModel.messageDisplay(lie, world)).toMatchObject({
       label: 'EAT',
-      glyph: 'E',
+      glyph: 'EAT',
       tone: 'violet',
       route: ['C', 'L3'],
       original: { text: 'ATTACK', tone: 'accent' },

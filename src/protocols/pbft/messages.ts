@@ -100,22 +100,22 @@ const MESSAGES: MessageTable<PbftBody> = {
     tone: 'gold',
     contents: `${command} from ${client}, timestamp ${seq}`,
   }),
-  PrePrepare: (order) => ({ ...phase('PP', order), cells: [orderCell(order)] }),
+  PrePrepare: (order) => ({ ...phase('pre-prepare', order), cells: [orderCell(order)] }),
   // A PREPARE is outlined and a COMMIT is solid.
-  Prepare: (order, message, world) => ({ ...vote('P', order, message, world), shape: 'success' }),
-  Commit: (order, message, world) => vote('C', order, message, world),
+  Prepare: (order, message, world) => ({ ...vote('prepare', order, message, world), shape: 'success' }),
+  Commit: (order, message, world) => vote('commit', order, message, world),
   ClientReply: ({ response, seq }) => ({
     subject: response,
     face: `✓ ${response}`,
     shape: 'success',
     tone: 'gold',
     // A false result must still show where there is little room.
-    glyph: response.length <= 3 ? response : 'R',
+    glyph: response.length <= 3 ? response : 'reply',
     contents: `${response}, timestamp ${seq}`,
   }),
   EarlyReply: ({ response, view, seq }) => ({
     label: `TENTATIVE ${response}`,
-    glyph: 'T',
+    glyph: 'tentative',
     tone: 'plain',
     contents: `${response}, view ${view}, timestamp ${seq}`,
   }),
@@ -123,7 +123,7 @@ const MESSAGES: MessageTable<PbftBody> = {
     const values = Object.entries(state.machine).map((pair) => pair.join('='));
     return {
       subject: n,
-      glyph: 'CK',
+      glyph: 'checkpoint',
       isAllToAll: true,
       contents: `sequence number ${n}, state ${setOf(values)}`,
     };
@@ -133,7 +133,7 @@ const MESSAGES: MessageTable<PbftBody> = {
     isAllToAll: true,
     face: `VIEW-CHANGE ${body.view}`,
     cells: body.prepared.map(({ says }) => orderCell(says)),
-    glyph: 'VC',
+    glyph: `view ${body.view}?`,
     contents: `view ${body.view}, ${body.reminder ? 'resent as a reminder' : evidenceIn(body)}`,
   }),
   NewView({ view, changes, orders }) {
@@ -144,14 +144,14 @@ const MESSAGES: MessageTable<PbftBody> = {
       subject: orders.length === 1 ? `${view}: ${nameOf(orders[0]!.request)}` : view,
       face: `NEW-VIEW ${view}`,
       cells: orders.map(orderCell),
-      glyph: 'NV',
+      glyph: `view ${view}`,
       contents,
     };
   },
   Status: ({ active, view, stable, executed }) => ({
     subject: executed,
     isAllToAll: true,
-    glyph: 'ST',
+    glyph: 'status',
     tone: 'plain',
     contents: `${active ? 'in' : 'waiting for'} view ${view}, checkpoint ${stable}, executed through ${executed}`,
   }),
