@@ -8,6 +8,7 @@ import { readTrace } from './logic/trace.ts';
 import { latest } from '../../../simulator/drivers/run.ts';
 import { fingerprint } from '../../../engine/fingerprint.ts';
 import { plain, textsIn } from '../../../course/lesson/lesson.ts';
+import { usualPicture } from '../../../course/lesson/picture.ts';
 import { createLessonPlayer } from '../../../playback/player/lesson-player.ts';
 import { allProtocols, protocolCalled } from '../../../protocols/index.ts';
 import { demosOnFile } from '../../../../tools/demos/demos-on-file.ts';
@@ -91,7 +92,7 @@ it.each(demosOnFile())(
         headline,
         challenge,
         marks,
-        focus = 'network',
+        focus = usualPicture(lessonPlayer.player.protocol.viewModel, lessonPlayer.player.moment().world),
       } = liveStopView(lessonPlayer, { isProjected: true });
       const { text, figures } = screenOf(lessonPlayer, undefined);
       expect(textsIn(text).map(plain)).toEqual([
