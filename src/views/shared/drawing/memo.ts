@@ -24,7 +24,7 @@ export function sameShape(a: unknown, b: unknown): boolean {
   if (Array.isArray(a)) return a.length === b.length && a.every((item, i) => sameShape(item, b[i]));
   let count = 0;
   for (const key in a) {
-    if (a[key] !== b[key] && !sameShape(a[key], b[key])) return false;
+    if (!(key in b) || (a[key] !== b[key] && !sameShape(a[key], b[key]))) return false;
     count++;
   }
   return count === Object.keys(b).length;
