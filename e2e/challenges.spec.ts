@@ -31,7 +31,10 @@ test.describe('on a phone', () => {
     await page.reload();
     await expect(says).toContainText('This time A3 rejects the cat');
     await button(page, 'See how it ends').tap();
-    for (const name of [/^Your attack, without the rule.*cat.*dog/, /^Your attack, with the rule.*none.*dog/])
+    for (const name of [
+      /^Your attack, without the rule.*cat.*dog/,
+      /^Your attack, with the rule: one pet chosen. dog is chosen/,
+    ])
       await expect(page.getByRole('img', { name })).toBeInViewport({ ratio: 0.99 });
   });
 });

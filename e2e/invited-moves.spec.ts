@@ -136,7 +136,7 @@ test('a node of either compared run can be crashed, and the link shows that agai
     await expect(page.locator('[data-following] [data-node="A1"]')).not.toHaveAccessibleName(/crashed|down/);
     const crashed = page.getByRole('group', { name: title, exact: true }).locator('[data-node="A1"]');
     await expect(crashed).toHaveAccessibleName(/crashed|down/);
-    expect((await crashed.textContent())!.includes('cat')).toBe(holdsCat);
+    expect((await crashed.getAttribute('aria-label'))!.includes('cat')).toBe(holdsCat);
     await page.getByRole('button', { name: 'Return to the lesson' }).click();
   }
 });

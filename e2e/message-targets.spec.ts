@@ -21,7 +21,7 @@ test('a click on a waiting message of a task delivers that one', { tag: '@ci' },
     await expect(page.locator('.flight-resting')).toHaveCount(3);
     const message = messages(page).and(page.getByRole('button', { name: new RegExp(`^P3 to ${to}`) }));
     await page.mouse.click(...(await pointOn(message, 0.5)));
-    await expect(page.locator(`.figure-main [data-node="${to}"]`)).toContainText('promised 3');
+    await expect(page.locator(`.ballot-promise[data-name="${to}"]`)).toHaveText('promised 3');
     await page.getByRole('button', { name: 'Undo' }).click();
   }
 });

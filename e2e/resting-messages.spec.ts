@@ -7,7 +7,7 @@ import { arrive, openLesson, test } from './helpers.ts';
 /** Visits every stop backward, which is not animated, and lists the faults. Runs in the page. */
 async function faultsAtStops(): Promise<readonly string[]> {
   // Beside the logs, only the links that carry a message are drawn.
-  const LINKS = '.link > path, .network-logs :is(.log-arrows, .trail) path';
+  const LINKS = '.link > path, .network-logs :is(.log-arrows, .trail) path, .network-board .trail path';
   const frame = () => new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
   const sheet = new CSSStyleSheet();
   sheet.replaceSync('* { transition: none !important }');

@@ -40,7 +40,7 @@ test('the logs open first where they are the subject, and the ring elsewhere @ci
     'multi-paxos': 'Logs',
     vr: 'Logs',
     pbft: 'Network',
-    paxos: 'Network',
+    paxos: 'Ballots',
   });
   await navigate(page, '#/');
   await expect(page.getByRole('group', { name: /^Logs of/ }).getByText('Committed')).toBeVisible();

@@ -2,7 +2,15 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { protocols } from '../src/protocols/index.ts';
 import { frames } from './checks.ts';
-import { expandPlayback, navigate, mistakesOf, openLesson, pressUntil, test } from './helpers.ts';
+import {
+  expandPlayback,
+  navigate,
+  mistakesOf,
+  openLesson,
+  pressUntil,
+  showPicture,
+  test,
+} from './helpers.ts';
 
 type Side = 'left' | 'right';
 const sides = ['left', 'right'] as const;
@@ -108,12 +116,22 @@ test('on a phone, the panel tabs of a side-by-side lesson do not cover its logs'
   expect((await logs.locator('.logs-frame').boundingBox())!.y).toBeGreaterThanOrEqual(tabs.y + tabs.height);
 });
 
+test('a phone shows one of two ballot boards at a time', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openLesson(page, 'paxos-two-leaders/broken?stop=deliver-accept');
+  const violation = page.locator('.ballot-foot[data-outcome=violation]');
+  await expect(violation).toBeHidden();
+  await page.getByRole('button', { name: /^Right/ }).click();
+  await expect(violation).toBeInViewport();
+});
+
 test('a phone shows both runs of a small cluster left and right, above the sentence', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openLesson(page, 'paxos-two-leaders/broken?stop=deliver-accept');
   const [left, right] = [page.locator('.figure-main').first(), page.locator('.figure-main').last()];
-  await expect(page.locator('.panels table')).toHaveCount(2);
+  await showPicture(page, 'Network');
+  await expect(page.locator('.panels .ballots')).toHaveCount(2);
   const sentence = page.locator('.narration').last();
   await sentence.evaluate((text) => text.scrollIntoView({ block: 'end' }));
   for (const part of [left, right, sentence]) await expect(part).toBeInViewport({ ratio: 0.9 });

@@ -16,7 +16,7 @@ test('a refusal stays with its reason, in the lesson and on the projector', asyn
 test('an illustrated question does not say what is chosen', async ({ open: page }) => {
   await openLesson(page, 'paxos-four-phases/highest?stop=two-reports');
   await expect(page.locator('.trail')).toHaveCount(3);
-  await expect(page.locator('.loop')).toHaveCount(0);
+  await expect(page.locator('.ballot-quorum')).toHaveCount(0);
 });
 
 test('the keyboard pulls two quorums apart, and stays at the stop', async ({ open: page }) => {

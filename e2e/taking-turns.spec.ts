@@ -1,7 +1,7 @@
 /** Watching and reading take turns, and Next skips no text that was not on screen. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { lessonsOnFile } from '../tools/course/lessons-on-file.ts';
-import { arrive, openLab, openLesson, settled, showPanel, test } from './helpers.ts';
+import { arrive, openLab, openLesson, settled, test } from './helpers.ts';
 import { readLesson } from './read-lesson.ts';
 
 const PHONE = { width: 390, height: 844 };
@@ -69,7 +69,6 @@ test('a deciding message that is overdue moves into its receiver', async ({ page
     page,
     'paxos/three?seed=9&do=0.0.command.P1.cat~1.0.deliver.P1%3EA1%230~2.0.deliver.P1%3EA2%230~3.0.deliver.A1%3EP1%230~4.0.deliver.A2%3EP1%230~5.0.drop.P1%3EA3%231~6.100.crash.P2&at=7&rev=6',
   );
-  await showPanel(page, 'ledger');
   await settled(page);
   const distances = await page.evaluateHandle(() => {
     const seen: number[] = [];
@@ -78,14 +77,14 @@ test('a deciding message that is overdue moves into its receiver', async ({ page
         '.flight:not(.flight-resting) [aria-label*="P1 to A2"]',
         '.network [data-node=A2]',
       ].map((part) => document.querySelector(part)?.getBoundingClientRect());
-      if (token) seen.push(node!.y - token.y);
+      if (token) seen.push(node!.x - token.x);
       requestAnimationFrame(look);
     };
     look();
     return seen;
   });
   await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await expect(page.locator('.figure-panels')).toContainText('cat is chosen');
+  await expect(page.locator('.ballot-foot')).toContainText('chosen');
   expect(await distances.evaluate((seen) => seen[0]! - seen.at(-1)!)).toBeGreaterThan(0);
 });
 

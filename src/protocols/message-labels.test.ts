@@ -54,22 +54,16 @@ it.each(Object.keys(protocols))('%s labels no two message types alike', (id) => 
   expect(shared.map(([text, types]) => `${text}: ${[...types].join(', ')}`)).toEqual([]);
 });
 
-/** These have pictures of their own, which word their messages. */
-const OWN_PICTURES = ['paxos'];
-
-it.each(Object.keys(protocols).filter((id) => !OWN_PICTURES.includes(id)))(
-  '%s reduces no message to initials',
-  (id) => {
-    const protocol = protocols[id]!;
-    const initials = runsOf(protocol)
-      .flat()
-      .flatMap(({ world }) => world.inFlight.map((one) => protocol.viewModel.messageDisplay(one, world)))
-      // A value may be a single letter.
-      .filter(({ glyph, label }) => /^[A-Z]{1,3}[\d✓✕?]*$/.test(glyph) && !label.split(/\W+/).includes(glyph))
-      .map(({ glyph }) => glyph);
-    expect([...new Set(initials)].filter((glyph) => glyph !== 'OK')).toEqual([]);
-  },
-);
+it.each(Object.keys(protocols))('%s reduces no message to initials', (id) => {
+  const protocol = protocols[id]!;
+  const initials = runsOf(protocol)
+    .flat()
+    .flatMap(({ world }) => world.inFlight.map((one) => protocol.viewModel.messageDisplay(one, world)))
+    // A value may be a single letter.
+    .filter(({ glyph, label }) => /^[A-Z]{1,3}[\d✓✕?]*$/.test(glyph) && !label.split(/\W+/).includes(glyph))
+    .map(({ glyph }) => glyph);
+  expect([...new Set(initials)].filter((glyph) => glyph !== 'OK')).toEqual([]);
+});
 
 it.each(['paxos', 'multi-paxos'])('%s has no glyph that reads as a ballot other than its own', (id) => {
   const protocol = protocols[id]!;

@@ -1,4 +1,5 @@
 /** Generates the modules that lessons.ts serves: each lesson as JSON, and the reference. */
+import { openingFocus } from '../../src/course/lesson/opening-focus.ts';
 import { systemPicture } from '../../src/course/lesson/picture.ts';
 import { readFileSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
@@ -70,7 +71,7 @@ export function lessonModule(file: string): Generated {
   const compiled = compile(lessonText(file), topicOf(file));
   if ('problems' in compiled) return { file, problems: compiled.problems };
   const { lesson } = compiled;
-  const picture = systemPicture(protocols[lesson.protocol]!.viewModel, lesson.steps[0]?.focus);
+  const picture = systemPicture(protocols[lesson.protocol]!.viewModel, openingFocus(lesson));
   return {
     code: `export const lesson = ${JSON.stringify(lesson)}, picture = "${picture}";`,
   };

@@ -1,6 +1,7 @@
 /** Loads the protocols that a lesson needs. */
 import type { Protocol } from '../../engine/protocol.ts';
 import type { Lesson } from '../../course/lesson/lesson.ts';
+import { openingFocus } from '../../course/lesson/opening-focus.ts';
 import type { SecondRun } from '../../playback/player/lesson-player.ts';
 import { bareProtocol, protocolCalled } from '../../protocols/index.ts';
 import { withFigure } from '../workbench/NetworkFigure.tsx';
@@ -25,7 +26,7 @@ export const loadForHome = async (id: string): Promise<Protocol | undefined> =>
 
 /** Loads the protocols of the main run and the second run, and the picture with which the lesson begins. */
 export async function withRuns(lesson: Lesson): Promise<LoadedLesson | undefined> {
-  const first = { focus: lesson.steps[0]?.focus };
+  const first = { focus: openingFocus(lesson) };
   const ids = [lesson.protocol, ...(lesson.beside ? [lesson.beside.protocol] : [])];
   const [protocol, second] = await Promise.all(
     ids.map(async (id) => withFigure(await bareProtocol(id), first)),

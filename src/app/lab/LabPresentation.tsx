@@ -1,6 +1,5 @@
 /** The lab on a projector: one large picture under the latest event. */
 import { type CSSProperties, type ReactElement, type ReactNode, useEffect, useRef } from 'react';
-import { usualPicture } from '../../course/lesson/picture.ts';
 import type { Player } from '../../playback/player/player.ts';
 import { OverlayScale } from '../../views/ui/TopLayer.tsx';
 import { useSize } from '../../views/shared/drawing/size.ts';
@@ -12,7 +11,7 @@ import { Figure } from '../workbench/Figure.tsx';
 import { PictureSwitch } from '../workbench/lazy-parts.ts';
 import { magnificationOf } from '../workbench/magnification.ts';
 import { usePictureChoice } from '../workbench/picture-choice.ts';
-import { NETWORK_ALONE } from '../workbench/figure-view.ts';
+import { NETWORK_ALONE, usualPictureOf } from '../workbench/figure-view.ts';
 import type { RunFigureProps } from '../workbench/RunFigure.tsx';
 import './lab-presentation.css';
 
@@ -43,9 +42,7 @@ export function LabPresentation({
   const { view, selection } = figure;
   const { player } = view;
   const choice = usePictureChoice(
-    useFeaturedSpan(player)?.span.picture ??
-      view.focus ??
-      usualPicture(player.protocol.viewModel, player.moment().world),
+    useFeaturedSpan(player)?.span.picture ?? view.focus ?? usualPictureOf(view),
     '',
     undefined,
     figure.onChoose,

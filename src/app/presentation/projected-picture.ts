@@ -1,6 +1,7 @@
 /** The presenter's choice of the main picture, which both windows share. */
-import { type Picture, usualPicture } from '../../course/lesson/picture.ts';
+import type { Picture } from '../../course/lesson/picture.ts';
 import type { LessonPlayer } from '../../playback/player/lesson-player.ts';
+import { usualPictureOf } from '../workbench/figure-view.ts';
 import { picturesOffered } from '../workbench/panel-choice.ts';
 import type { PresentationState, PresentationStore } from './presentation.ts';
 import { type LiveStopView, liveStopView } from '../stop/live-stop-view.ts';
@@ -9,9 +10,7 @@ import { type LiveStopView, liveStopView } from '../stop/live-stop-view.ts';
 const scopeOf = ({ step, focus }: LiveStopView): string => `${focus} ${step.id}`.slice(0, 200);
 
 export const projectedPicture = (view: LiveStopView, chosen: PresentationState['picture']): Picture =>
-  chosen?.scope === scopeOf(view)
-    ? chosen.id
-    : (view.focus ?? usualPicture(view.player.protocol.viewModel, view.player.moment().world));
+  chosen?.scope === scopeOf(view) ? chosen.id : (view.focus ?? usualPictureOf(view, true));
 
 export function showNextPicture(lessonPlayer: LessonPlayer, presentation: PresentationStore): void {
   const view = liveStopView(lessonPlayer);

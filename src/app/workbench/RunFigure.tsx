@@ -5,7 +5,7 @@ import type { NodeId } from '../../engine/world.ts';
 import { runsBeside } from '../../playback/player/figure-runs.ts';
 import { MarksContext, NO_MARKS } from '../../views/shared/subject/marks.ts';
 import type { Panel } from '../../course/lesson/lesson.ts';
-import { type Picture, usualPicture } from '../../course/lesson/picture.ts';
+import type { Picture } from '../../course/lesson/picture.ts';
 import type { Player } from '../../playback/player/player.ts';
 import { receivedOf } from '../../views/shared/value/received-cache.ts';
 import type { Selection } from '../../views/shared/input/selection.ts';
@@ -24,7 +24,7 @@ import { lazyPart } from '../../views/ui/lazy.tsx';
 import { press } from './press.ts';
 import { closeAnswer, useEvidence, useShownExplanation } from './shown-explanation.ts';
 import { weakeningNote } from '../../views/shared/labels/weakening-note.ts';
-import { type FigureView, NETWORK_ALONE } from './figure-view.ts';
+import { type FigureView, NETWORK_ALONE, usualPictureOf } from './figure-view.ts';
 import { holdWhilePressed } from './hold-time.ts';
 import { Rewind } from './Rewind.tsx';
 import { ViewpointMenu } from './ViewpointMenu.tsx';
@@ -137,7 +137,7 @@ function MarkedFigure(props: MarkedFigureProps): ReactElement {
   const { showProperties, compact, quiet, isPresented, locksLinks } = props;
   const { moment } = usePlayer(player);
   const { argument } = own;
-  const usual = usualPicture(player.protocol.viewModel, moment.world);
+  const usual = usualPictureOf(props.view, isPresented);
   const choice = usePictureChoice(
     useFeaturedSpan(props.view.player)?.span.picture ?? focus ?? usual,
     props.switchScope,
@@ -179,8 +179,8 @@ function MarkedFigure(props: MarkedFigureProps): ReactElement {
   const hasBar = canSwitch || caption !== '';
   const earlierTag = props.earlier && <p className="figure-earlier">Earlier in the run</p>;
   const names = ['figure'];
-  if (['network', usual].includes(main) && player.protocol.viewModel.rows?.(moment.world)?.length)
-    names.push('figure-rows');
+  const wantsHeight = main === 'network' || (main === usual && !isPresented);
+  if (wantsHeight && player.protocol.viewModel.rows?.(moment.world)?.length) names.push('figure-rows');
   if (quorumSystem) names.push('figure-static');
   if (compact) names.push('figure-compact');
   if (isPresented) names.push('figure-presentation');

@@ -4,7 +4,7 @@ import type { Picture } from '../../course/lesson/picture.ts';
 import type { World } from '../../engine/world.ts';
 import { NO_MARKS } from '../../views/shared/subject/marks.ts';
 import { useMediaQuery } from '../../views/ui/useMediaQuery.ts';
-import { type FigureView, titlesOf } from './figure-view.ts';
+import { type FigureView, titlesOf, usualPictureOf } from './figure-view.ts';
 import { usePlayer } from './hooks.ts';
 
 /** In px: the least width of a run that has logs or many nodes. */
@@ -36,7 +36,7 @@ export function RunSwitch({ titles, shown, onShow }: RunSwitchProps): ReactEleme
 
 /** For a lesson's two runs. It turns to the run that waits for the reader's move, or in which alone a stop acts. */
 export function PairSwitch({ view }: { readonly view: FigureView }): ReactElement | null {
-  const { player, beside = player, focus, marks = NO_MARKS } = view;
+  const { player, beside = player, focus = usualPictureOf(view), marks = NO_MARKS } = view;
   const isNarrow = useMediaQuery(`(width < ${2 * ROOMY}px)`);
   const worlds = [usePlayer(player).moment.world, beside.moment().world];
   const { stop, invited } = marks;

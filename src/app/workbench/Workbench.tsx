@@ -3,7 +3,7 @@
  */
 import type { ReactElement, ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { type Picture, usualPicture } from '../../course/lesson/picture.ts';
+import type { Picture } from '../../course/lesson/picture.ts';
 import { MarksContext, NO_MARKS } from '../../views/shared/subject/marks.ts';
 import type { Selection } from '../../views/shared/input/selection.ts';
 import { SpaceTimeDiagram } from './SpaceTimeDiagram.tsx';
@@ -16,7 +16,7 @@ import { Button } from '../../views/ui/Button.tsx';
 import { dragHint, pressNode } from './fault-hints.ts';
 import { timelineCommand, timelineStore, toggleTimeline } from './timeline-store.ts';
 import { Figure } from './Figure.tsx';
-import { type FigureView, titlesOf } from './figure-view.ts';
+import { type FigureView, titlesOf, usualPictureOf } from './figure-view.ts';
 import type { StopView } from '../../playback/player/stop-view.ts';
 import { HealInBar, useCanHeal } from './heal-in-bar.ts';
 import { PairedDiagram } from './PairedDiagram.tsx';
@@ -68,11 +68,7 @@ export function Workbench(props: WorkbenchProps): ReactElement {
   const table = show?.find((panel) => view.mainPanels?.includes(panel as Picture));
   const suggested =
     useMediaQuery(PHONE) && (!beside || table === 'logs') ? (table as Picture | undefined) : undefined;
-  const pairChoice = usePictureChoice(
-    view.focus ?? usualPicture(player.protocol.viewModel, player.moment().world),
-    switchScope,
-    suggested,
-  );
+  const pairChoice = usePictureChoice(view.focus ?? usualPictureOf(view), switchScope, suggested);
   const isArgument = pairChoice.main === 'argument';
   const isRequested = useStore(timelineStore);
   // The controls also explain an action that was refused.

@@ -4,6 +4,7 @@ import { isWeakened } from '../../engine/node-faults.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import type { World } from '../../engine/world.ts';
 import type { Panel } from '../../course/lesson/lesson.ts';
+import { type Picture, usualPicture } from '../../course/lesson/picture.ts';
 import type { Player } from '../../playback/player/player.ts';
 import type { StopPicture } from '../../playback/player/stop-picture.ts';
 import { type Marks, NO_MARKS } from '../../views/shared/subject/marks.ts';
@@ -36,6 +37,10 @@ export interface StillView extends FigureContent {
   readonly run: Run;
   readonly index: number;
 }
+
+/** The main picture of a view that names none. Half a projector has no room for a ballot board's messages. */
+export const usualPictureOf = ({ player, beside }: FigureView, isPresented = false): Picture =>
+  isPresented && beside ? 'network' : usualPicture(player.protocol.viewModel, player.moment().world);
 
 /** What to show where there is little room. */
 export const NETWORK_ALONE: readonly Panel[] = ['network'];

@@ -28,26 +28,26 @@ function carrying(
 const MESSAGES: MessageTable<PaxosBody> = {
   Prepare: ({ n }) => ({
     label: `Prepare ${n}`,
-    glyph: `${n}?`,
+    glyph: 'prepare',
     says: `Prepare. Promise to accept no ballot below ${n}.`,
   }),
   Promise: ({ n, na, va }, _, world) => ({
     ...(na === 0
       ? { label: `Promise ${n} · none`, face: `Promise ${n}:`, cells: [{ text: 'none', hue: 0 }] }
       : carrying(`Promise ${n}:`, va!, na, world)),
-    glyph: 'P✓',
+    glyph: 'promise',
     shape: 'success',
     tone: 'epoch',
     says: `Promise. I will accept no ballot below ${n}; ${na === 0 ? 'I have accepted nothing yet' : `I have accepted ${va} in ballot ${na}`}.`,
   }),
   Accept: ({ n, v, voted }, _, world) => ({
     ...carrying('Accept', v, n, world),
-    glyph: 'A',
+    glyph: 'accept',
     says: `please accept ${v} in ballot ${n}${voted ? '; I have' : ''}.`,
   }),
   Accepted: ({ n, v }, _, world) => ({
     ...carrying('Accepted', v, n, world),
-    glyph: 'A✓',
+    glyph: 'accepted',
     shape: 'success',
     says: `I have accepted ${v} in ballot ${n}.`,
   }),
@@ -60,7 +60,7 @@ const MESSAGES: MessageTable<PaxosBody> = {
     label: `Decided ${short(v)}`,
     face: 'Decided',
     cells: [{ text: v }],
-    glyph: '★',
+    glyph: 'decided',
     shape: 'success',
     tone: 'gold',
     says: `${v} is chosen, by a quorum in ballot ${n}.`,
@@ -76,20 +76,20 @@ const MESSAGES: MessageTable<PaxosBody> = {
     label: `Forward ${short(v)}`,
     face: 'Forward',
     cells: [{ text: v }],
-    glyph: '↪',
+    glyph: 'forward',
     tone: 'accent',
     says: `you are the leader; please propose ${v}.`,
   }),
   Any: ({ n }) => ({
     label: `Any ${n}`,
-    glyph: '*',
+    glyph: 'any',
     says: `in fast ballot ${n}, accept whatever value reaches you first.`,
   }),
   Direct: ({ v }) => ({
     label: `Propose ${short(v)}`,
     face: 'Propose',
     cells: [{ text: v }],
-    glyph: '!',
+    glyph: 'propose',
     tone: 'accent',
     says: `accept ${v}, unless another value arrived first.`,
   }),

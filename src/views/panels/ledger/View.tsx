@@ -50,6 +50,7 @@ export function LedgerView(props: PanelProps): ReactElement {
           {ledger && width > 0 && (
             <StillBoard
               {...{ ledger, width, rowHeight }}
+              isBare={props.isPresented && !isMain}
               word={epoch}
               firstEpoch={viewModel.firstEpoch}
               seenChosen={seenChosen(moment, branch, viewModel, marks)}

@@ -19,7 +19,11 @@ function ColumnView({ column }: { readonly column: ColumnShape }): ReactElement 
   return (
     <div className="ballot" data-kind={kind} data-ballot={number} data-outcome={column.outcome} style={style}>
       <p className="ballot-title">
-        <b>{title}</b> <span>{by}</span>
+        <b>{title}</b>{' '}
+        <span>
+          {kind === 'open' && by && 'by '}
+          <span translate="no">{by}</span>
+        </span>
       </p>
       <div className="ballot-phases">
         {phases.map((phase) => (
@@ -53,10 +57,14 @@ function ColumnView({ column }: { readonly column: ColumnShape }): ReactElement 
           style={{ left: vote.x, top: vote.y }}
         >
           {vote.cell && <Cell cell={vote.cell} />}
-          {vote.report && (
-            <>
-              reported <b translate="no">{vote.report}</b>
-            </>
+          {vote.report?.map((line, i, { length }) =>
+            i < length - 1 ? (
+              line
+            ) : (
+              <b key={i} translate="no">
+                {line}
+              </b>
+            ),
           )}
           {vote.kind === 'rejected' && <Cross className="ballot-cross" />}
         </span>

@@ -10,6 +10,7 @@ import { cellIn, type CellShape } from '../value/cell-shape.ts';
 import { type BallotColumn, votersOf } from './columns.ts';
 import {
   type BallotFrame,
+  BARE_HEAD,
   cellHeight,
   HEAD,
   type Outline,
@@ -39,7 +40,7 @@ export interface VoteShape extends Point {
   readonly kind: 'stored' | 'overwritten' | 'forgotten' | 'rejected' | 'counted' | 'reported';
   readonly cell?: CellShape;
   /** What it told the proposer, where no promise shows that it was asked. */
-  readonly report?: string;
+  readonly report?: readonly string[];
   readonly isUnheard: boolean;
 }
 
@@ -71,6 +72,9 @@ export interface ColumnShape extends Omit<BallotColumn, 'ballots'> {
   /** One around each stretch of the rows that chose the value. */
   readonly outlines: readonly Outline[];
 }
+
+/** The least height of a row that holds two lines of text. */
+const TWO_LINES = 34;
 
 const measure = (text: string): number => textWidth(text, 'sans-measured', 12);
 export const firstThatFits = (texts: readonly string[], room: number): string =>
@@ -160,7 +164,14 @@ export function columnShape(column: BallotColumn, request: BallotRequest): Colum
       const dot: VoteShape[] = [
         ...(isCounted && promised === number ? [{ ...place, kind: 'counted' as const, x: before - 6 }] : []),
         ...(isCounted && ledger.promised && promised === undefined
-          ? [{ ...place, kind: 'reported' as const, x: before / 2, report }]
+          ? [
+              {
+                ...place,
+                kind: 'reported' as const,
+                x: before / 2,
+                report: frame.rowHeight < TWO_LINES ? [report] : ['reported', report],
+              },
+            ]
           : []),
       ];
       if (state === 'refused')
@@ -177,9 +188,10 @@ export function columnShape(column: BallotColumn, request: BallotRequest): Colum
   const isIgnored = proposal?.report?.isIgnored === true;
   return {
     ...{ ...plain, votes, outcome },
-    title: kind === 'narrow' ? String(number) : by ? `${capitalized(word)} ${number}` : `No ${word} yet`,
-    by: kind === 'open' && by ? `by ${by}` : by,
-    phases: phasesOf(column, ledger),
+    title:
+      kind === 'narrow' ? by && String(number) : by ? `${capitalized(word)} ${number}` : `No ${word} yet`,
+    by: frame.head === BARE_HEAD ? '' : by,
+    phases: frame.head === BARE_HEAD ? [] : phasesOf(column, ledger),
     proposal:
       proposal && kind === 'open'
         ? {

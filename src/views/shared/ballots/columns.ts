@@ -73,7 +73,7 @@ function byImportance(
     .map(({ i }) => i);
 }
 
-/** `ballots` are in ascending order, and there is at least one. */
+/** `ballots` are in ascending order, and there is at least one. Without `phases`, none is open. */
 export function columnsOf(
   ballots: readonly LedgerRow[],
   phases: number,
@@ -84,7 +84,9 @@ export function columnsOf(
   const least = widthsFor(room);
   const opened = named.flatMap(({ ballot, phase }) => (phase < phases - 1 ? ballots.indexOf(ballot) : []));
   const focus = opened.length > 0 ? Math.max(...opened) : ballots.length - 1;
-  const kinds = new Map<number, BallotColumn['kind']>([[focus, 'open']]);
+  // One open column must not take the room of all the others.
+  const isCramped = phases === 0 || (ballots.length > 1 && room < phases * least.phase + least.voted);
+  const kinds = new Map<number, BallotColumn['kind']>([[focus, isCramped ? 'narrow' : 'open']]);
   const widthOf = (kind: BallotColumn['kind'], ballot: LedgerRow): number => {
     const number = textWidth(String(ballot.epoch.number), 'sans-measured', 13);
     if (kind === 'open') return Math.max(phases * least.phase, number + 84);
@@ -115,7 +117,7 @@ export function columnsOf(
   };
   for (const i of opened) widen(i, 'open');
   for (const i of byImportance(ballots, named, focus)) widen(i, 'narrow');
-  for (let i = focus - 1; kinds.has(i) && widen(i, 'open');) i--;
+  for (let i = focus - 1; !isCramped && kinds.has(i) && widen(i, 'open');) i--;
 
   const columns = arranged();
   const growths = columns.map(({ kind, from, width }) =>

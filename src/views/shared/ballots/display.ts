@@ -13,7 +13,7 @@ import {
 } from './column-shape.ts';
 import { columnsOf, gapOf } from './columns.ts';
 import { feetOf, type FootShape } from './feet.ts';
-import { type BallotFrame, cellHeight, promiseRoom, proposalLevel, rowMiddle } from './frame.ts';
+import { type BallotFrame, BARE_HEAD, cellHeight, promiseRoom, proposalLevel, rowMiddle } from './frame.ts';
 import { partOf, type QuorumShape, quorumShapes } from './quorums.ts';
 
 /** A bar over the ballots that an acceptor rejects, which ends in a post. */
@@ -50,7 +50,7 @@ export function ballotsDisplay(request: BallotRequest): BallotsDisplay {
   const room = frame.right - frame.left;
   const columns = columnsOf(
     ballots,
-    ledger.phases?.length ?? 1,
+    frame.head === BARE_HEAD ? 0 : (ledger.phases?.length ?? 1),
     frame.left,
     room,
     quorums.flatMap((one) => partOf(one, ledger) ?? []),

@@ -39,7 +39,7 @@ export function feetOf(
 ): readonly FootShape[] {
   const taken: { readonly x: number; readonly width: number }[] = [];
   const spanOf = (text: string, { left, x }: ColumnShape): (typeof taken)[number] => {
-    const width = textWidth(text, 'sans-measured', 12.5);
+    const width = textWidth(text, 'sans-measured', 13);
     return { width, x: clamp(left + x, 0, right - width / 2) };
   };
   const collide = (a: (typeof taken)[number], b: typeof a): boolean =>

@@ -5,8 +5,8 @@ import { clamp } from '../../ui/clamp.ts';
 import { stretchesOf } from '../partition/row-cuts.ts';
 import type { BallotColumn } from './columns.ts';
 
-/** The heights of a column's head, with the numbers of its phases and without, and of its foot. */
-export const [HEAD, LOW_HEAD, FOOT] = [112, 82, 20];
+/** The heights of a column's head, with the numbers of its phases, without them and with only its own number, and of its foot. */
+export const [HEAD, LOW_HEAD, BARE_HEAD, FOOT] = [112, 82, 21, 20];
 
 /** The room of the ballots. Each acceptor has a row of the same height below the heads. */
 export interface BallotFrame {

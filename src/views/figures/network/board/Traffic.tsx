@@ -5,7 +5,7 @@ import { MessageToken } from '../../../shared/arrows/MessageToken.tsx';
 import type { TokenShape } from '../../../shared/arrows/token-shape.ts';
 import { Trails } from '../../../shared/arrows/Trails.tsx';
 import type { NetworkInput, NetworkProps } from '../../../shared/input/network-input.ts';
-import { useSkipping } from '../../../shared/motion/motion.ts';
+import { useLanding, useSkipping } from '../../../shared/motion/motion.ts';
 import type { BoardDisplay } from './display.ts';
 import type { LaneShape } from './lane-shape.ts';
 import type { BoardLayout } from './layout.ts';
@@ -34,6 +34,7 @@ function stemsOf(
 export function Traffic({ display, playhead, selection, pressMessage, dropMessage }: Props): ReactElement {
   const { layout, links, notes } = display;
   const isSkipping = useSkipping(playhead);
+  const landing = useLanding(playhead);
   const lanes = isSkipping ? [] : display.lanes;
   const tokens = lanes.flatMap(({ token }) => token ?? []);
   const earlier = useRef<readonly TokenShape[]>(tokens.flatMap(({ crowd }) => crowd));
@@ -76,7 +77,7 @@ export function Traffic({ display, playhead, selection, pressMessage, dropMessag
           heading={undefined}
           shift={undefined}
           selected={crowd.find(({ id }) => selection?.kind === 'message' && selection.id === id)?.id}
-          isLanding={false}
+          isLanding={!at && landing?.includes(crowd[0]!.id) === true && crowd[0]!.endsAt <= playhead.t}
           isTabStop={at !== undefined}
           onPress={pressMessage}
           onDrop={dropMessage}

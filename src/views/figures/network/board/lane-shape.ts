@@ -86,7 +86,7 @@ export function laneShape(
     hue: flying[0]!.hue,
     shape: display.shape,
     path: [start, end],
-    aim: end,
+    aim: paths[0]!.at(-1)!,
   }));
   const [first] = crowd;
   const gone =

@@ -82,6 +82,7 @@ function belowNode(
   if (ends !== 'stems' || !lines) return undefined;
   const height = lines.length * 1.25 * fontSize + 2;
   const y = at.y + radius + 5 + height / 2 + ((fault ?? tag) ? TAG : 0);
+  if (y + height / 2 > layout.frame.head + 6) return undefined;
   return { id: id!, text: lines.join('\n'), x: at.x, y, width: widthOf(lines, fontSize), height, fontSize };
 }
 
