@@ -12,7 +12,7 @@ async function project(page: Page, stop: string) {
 
 test('shows the panel that the step asks for', async ({ page }) => {
   for (const figure of await project(page, 'paxos-remember/word?stop=ask-word'))
-    await expect(figure.locator('[data-panel=ledger] .ballot').first()).toBeVisible();
+    await expect(figure.locator('[data-panel=ledger] .ballot-title').first()).toBeVisible();
 });
 
 test('narrates both runs when they differ', async ({ page }) => {

@@ -46,10 +46,11 @@ test('an article gives each argument a figure', async ({ open: page }) => {
     'nothing was chosen',
   ]);
   for (const hasText of ['asked by P3', 'asked by P2']) {
-    const quorums = await page
-      .locator('.network', { hasText })
-      .locator('.loop')
-      .evaluateAll((all) => all.map((one) => one.getAttribute('data-members')!.split(' ')));
+    const outlines = page.locator('.network', { hasText }).locator('.ballot-quorum');
+    await expect(outlines).toHaveCount(2);
+    const quorums = await outlines.evaluateAll((all) =>
+      all.map((one) => one.getAttribute('data-members')!.split(' ')),
+    );
     expect(quorums[0]!.filter((id) => quorums[1]!.includes(id))).toEqual(['A2']);
   }
   await expect(page.locator('.trail-label').first()).toBeVisible();

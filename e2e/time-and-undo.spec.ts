@@ -135,7 +135,8 @@ test('the presenter and the class read the same verdict on two runs', async ({ p
   await button(page, 'Present').click();
   await expect(page.locator('.presentation')).toBeVisible();
   const [presenter] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('s')]);
-  await node(presenter, 'A2').first().click();
+  // The next stop's thumbnail has an A2 too, and may be drawn first.
+  await presenter.locator('[data-node=A2]:not([inert] *)').first().click();
   await button(presenter, 'Crash A2').click();
   for (const one of [presenter, page])
     await expect(one.locator('.what-if')).toContainText(

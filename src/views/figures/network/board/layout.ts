@@ -71,7 +71,13 @@ export function boardLayout(
   const footLanes = ends !== 'none' && spare - 2 * ROOMY >= 60 * acceptors.length ? 2 : 1;
   const foot = footLanes > 1 ? 2 * ROOMY : FOOT;
   const rowHeight = Math.floor(Math.min(HIGHEST_ROW, (spare - foot) / acceptors.length));
-  const radius = Math.round(clamp(0.36 * rowHeight, 9, ends === 'stems' ? 24 : ends === 'names' ? 15 : 13));
+  const radius = Math.round(
+    clamp(
+      0.36 * rowHeight,
+      Math.min(9, rowHeight / 2 - 0.5),
+      ends === 'stems' ? 24 : ends === 'names' ? 15 : 13,
+    ),
+  );
   const x = Math.round(laneEnd + Math.max(13, radius) + 3);
   const left = x + Math.max(13, radius) + (ends === 'stems' ? 12 : 4);
   const frame = { left, right: width - (ends === 'stems' ? 8 : 3), top, head, rowHeight, start: x };
