@@ -177,7 +177,7 @@ export const screenshots: readonly Screenshot[] = [
     },
   },
   ofStop('lesson.png', 'raft-log-repair/conflict?stop=rejects'),
-  ofStop('paxos.png', 'paxos-four-phases/again'),
+  ofStop('paxos.png', 'paxos-four-phases/highest?stop=adopt-highest'),
   ofStop('generals.png', 'generals-camp/worlds?stop=next-round'),
   {
     file: 'what-if.png',
