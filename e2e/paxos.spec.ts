@@ -130,7 +130,10 @@ for (const [width, height] of [
   test(`a press below a proposer, in an acceptor's row, cuts their link at ${width} px`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await openLab(page, 'paxos/three');
-    await page.mouse.click((await middleOf(page, 'P2')).x, (await middleOf(page, 'A3')).y);
+    await page.mouse.move((await middleOf(page, 'P2')).x, (await middleOf(page, 'A3')).y);
+    await expect(page.locator('.board-pointed')).toBeAttached();
+    await page.mouse.down();
+    await page.mouse.up();
     await page.getByRole('button', { name: 'Cut both ways' }).click();
     await expect(board(page).locator('.link-cut')).toHaveAttribute('data-link', 'P2 A3');
     await expect(board(page).locator('[data-cut=both]')).toHaveCount(1);

@@ -88,6 +88,9 @@ export interface RunFigureProps {
   readonly locksLinks?: boolean | undefined;
 }
 
+/** A ballot board with more rows needs the height that rows of cards get. */
+const FEW_ACCEPTORS = 3;
+
 const ignore = (): void => undefined;
 
 /** The nodes that can be chosen as a viewpoint. */
@@ -179,8 +182,9 @@ function MarkedFigure(props: MarkedFigureProps): ReactElement {
   const hasBar = canSwitch || caption !== '';
   const earlierTag = props.earlier && <p className="figure-earlier">Earlier in the run</p>;
   const names = ['figure'];
-  const wantsHeight = main === 'network' || (main === usual && !isPresented);
-  if (wantsHeight && player.protocol.viewModel.rows?.(moment.world)?.length) names.push('figure-rows');
+  const rows = player.protocol.viewModel.rows?.(moment.world) ?? [];
+  const isTallBoard = main === usual && !isPresented && rows.some(({ length }) => length > FEW_ACCEPTORS);
+  if (main === 'network' ? rows.length > 0 : isTallBoard) names.push('figure-rows');
   if (quorumSystem) names.push('figure-static');
   if (compact) names.push('figure-compact');
   if (isPresented) names.push('figure-presentation');

@@ -1,11 +1,8 @@
 /** Draws the links of the board and what is wrong with them, and lets the reader cut, partition and heal. */
 import type { ReactElement, RefObject } from 'react';
-import type { NodeId } from '../../../../engine/world.ts';
-import { pathThrough, type Point } from '../../../shared/drawing/geometry.ts';
+import { pathThrough } from '../../../shared/drawing/geometry.ts';
 import { memoByShape } from '../../../shared/drawing/memo.ts';
-import { linkAt } from '../../../shared/input/link-at.ts';
 import type { NetworkProps } from '../../../shared/input/network-input.ts';
-import type { Selection } from '../../../shared/input/selection.ts';
 import { rowLine, type Rows } from '../../../shared/partition/gesture.ts';
 import { HealButton } from '../../../shared/partition/HealButton.tsx';
 import { joinActions } from '../../../shared/partition/join.ts';
@@ -15,11 +12,8 @@ import { RowDivider } from '../../../shared/partition/RowDivider.tsx';
 import { Strokes } from '../../../shared/partition/Strokes.tsx';
 import { useMarks } from '../../../shared/subject/marks.ts';
 import type { BoardDisplay } from './display.ts';
-import type { BoardLayout } from './layout.ts';
-
-/** Where each acceptor's row begins, and then where the last one ends. */
-const edgesOf = ({ frame, ring }: BoardLayout): readonly number[] =>
-  Array.from({ length: ring.length + 1 }, (_, i) => frame.top + frame.head + i * frame.rowHeight);
+import { edgesOf } from './layout.ts';
+import { linkPressed, PointedLink } from './PointedLink.tsx';
 
 function LinksView({
   layout,
@@ -28,18 +22,29 @@ function LinksView({
 }: Pick<BoardDisplay, 'layout' | 'groups' | 'links'>): ReactElement {
   const { ring, aside, places, ends, stemTop, stretch, frame, pitch } = layout;
   const edges = edgesOf(layout);
-  const stems = ends === 'stems' ? aside.map((id) => places.get(id)!.at.x) : [];
+  const stems = layout.hasCaptions ? aside.map((id) => places.get(id)!.at.x) : [];
   const levels = ends === 'none' ? [] : ring.map((id) => places.get(id)!.at.y);
   const idle = [
     ...stems.map((x) => `M${x} ${stemTop}V${edges.at(-1)! - 4}`),
     ...levels.map((y) => `M${stems[0] ?? 6} ${y}H${frame.start}`),
   ];
+  // As in the sequence diagram, what cannot reach the largest side is shaded. A stem and a row that meet make one side.
+  const cutOff = groups
+    .toSorted((a, b) => b.length - a.length)
+    .slice(1)
+    .flat();
+  const shade = cutOff.map((id) =>
+    ring.includes(id)
+      ? `M0 ${edges[ring.indexOf(id)]}H${frame.right}v${frame.rowHeight}H0z`
+      : `M${places.get(id)!.at.x - pitch / 2} 0h${pitch}V${layout.hasCaptions ? edges.at(-1) : frame.top}h${-pitch}z`,
+  );
   const partition = `A partition separates ${groups.map((group) => group.join(', ')).join(' from ')}`;
   return (
     <svg
       className="log-layer board-links"
       {...(groups.length > 1 ? { role: 'img', 'aria-label': partition } : { 'aria-hidden': true })}
     >
+      <path className="partition-side" d={shade.join('')} />
       <path className="board-idle" d={idle.join('')} />
       <path className="board-joints" d={stems.flatMap((x) => levels.map((y) => `M${x} ${y}h0`)).join('')} />
       {links
@@ -79,26 +84,6 @@ function LinksView({
 
 const Links = memoByShape(LinksView, 'groups', 'links');
 
-/** A press on a lane means its link, unless it is at a stem. Anywhere else in a row, it means the link to the node above. */
-function linkPressed({ layout, lanes, links }: BoardDisplay, at: Point): Selection | undefined {
-  const { ring, aside, places, frame, ends } = layout;
-  const acceptor = ring[edgesOf(layout).findLastIndex((edge) => edge <= at.y)];
-  if (at.x > frame.start) return undefined;
-  const awayFrom = (id: NodeId): number => Math.abs(places.get(id)!.at.x - at.x);
-  const [nearest] = aside.toSorted((a, b) => awayFrom(a) - awayFrom(b)) as [NodeId];
-  const drawn = [
-    ...links.flatMap((lane) => lane.links.map((link) => ({ ...link, line: link.path }))),
-    ...lanes.flatMap(({ travelers, trails }) =>
-      trails.map(({ path, missed }, i) => ({ ...travelers[i]!.message, line: [...path, ...missed] })),
-    ),
-  ].toReversed();
-  const isAtStem = ends === 'stems' && acceptor !== undefined && awayFrom(nearest) < layout.pitch / 2;
-  return (
-    (isAtStem ? undefined : linkAt(drawn, at)) ??
-    (acceptor === undefined ? undefined : { kind: 'link', from: nearest, to: acceptor })
-  );
-}
-
 interface Props extends NetworkProps {
   readonly root: RefObject<HTMLElement | null>;
   readonly display: BoardDisplay;
@@ -128,6 +113,7 @@ export function Faults(props: Props): ReactElement {
   return (
     <>
       <Links {...{ layout, groups, links }} />
+      {onPartition && !props.pickable && !invited && <PointedLink {...{ root, display }} />}
       <Strokes
         {...{ root, world, rows, guide, onPartition }}
         onJoin={(node, side) => onAct(...joinActions(world, node, side))}

@@ -64,7 +64,9 @@ export function boardLayout(
   const hasStrip = ends === 'none' || (ends === 'names' && laneEnd / others.length < PITCH);
   const top = hasStrip ? STRIP : 0;
   const pitch =
-    ends === 'stems' ? stemPitch : Math.min(64, ((hasStrip ? width : laneEnd + 24) - 8) / others.length);
+    ends === 'stems'
+      ? stemPitch
+      : Math.min(64, hasStrip ? (width - 8) / others.length : (laneEnd - 14) / (others.length - 0.5));
 
   const head = ends === 'stems' && height - HEAD - FOOT >= 54 * acceptors.length ? HEAD : LOW_HEAD;
   const spare = height - top - head - 2;
@@ -136,3 +138,7 @@ export function levelOf({ laneRooms, laneHeight }: BoardLayout, row: number, lan
   const steps = count % 2 === 1 ? Math.ceil(lane / 2) : Math.floor(lane / 2) + 0.5;
   return Math.round(middle + ((lane + count) % 2 === 0 ? -1 : 1) * steps * laneHeight);
 }
+
+/** Where each acceptor's row begins, and then where the last one ends. */
+export const edgesOf = ({ frame, ring }: BoardLayout): readonly number[] =>
+  Array.from({ length: ring.length + 1 }, (_, i) => frame.top + frame.head + i * frame.rowHeight);
