@@ -2,7 +2,7 @@
 import type { CSSProperties, ReactElement } from 'react';
 import { still } from '../../../simulator/timeline/playhead.ts';
 import { Ballots } from '../../shared/ballots/Ballots.tsx';
-import type { ColumnShape, VoteShape } from '../../shared/ballots/column-shape.ts';
+import type { ColumnShape, BallotMark } from '../../shared/ballots/column-shape.ts';
 import type { BallotsDisplay } from '../../shared/ballots/display.ts';
 import { NoteColumn } from '../../shared/logs/NoteColumn.tsx';
 import { Ring } from '../../shared/node/Ring.tsx';
@@ -91,7 +91,7 @@ const entries = (text: string, ...marks: readonly NonNullable<CellShape['marks']
   />
 );
 
-const column = (left: number, kind: VoteShape['kind'], y = CENTER.y): ColumnShape => ({
+const column = (left: number, kind: BallotMark['kind'], y = CENTER.y): ColumnShape => ({
   ...{ key: String(left), kind: 'narrow', number: 2, left, width: 40, x: 20, cellWidth: 36, hue: HUE },
   ...{ title: '', by: '', phases: [], proposal: undefined, outcome: undefined, outlines: [] },
   votes: [

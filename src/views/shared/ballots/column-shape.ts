@@ -13,7 +13,7 @@ import {
   BARE_HEAD,
   cellHeight,
   HEAD,
-  type Outline,
+  type RowSpan,
   outlinesOf,
   promiseRoom,
   rowMiddle,
@@ -35,7 +35,7 @@ export interface BallotRequest {
 }
 
 /** Within a column, `x` counts from its left edge, and `y` from the top of the picture. */
-export interface VoteShape extends Point {
+export interface BallotMark extends Point {
   readonly node: NodeId;
   readonly kind: 'stored' | 'overwritten' | 'forgotten' | 'rejected' | 'counted' | 'reported';
   readonly cell?: CellShape;
@@ -67,10 +67,10 @@ export interface ColumnShape extends Omit<BallotColumn, 'ballots'> {
   readonly proposal:
     | { readonly cell: CellShape; readonly why: string; readonly isIgnored: boolean }
     | undefined;
-  readonly votes: readonly VoteShape[];
+  readonly votes: readonly BallotMark[];
   readonly outcome: 'chosen' | 'violation' | undefined;
   /** One around each stretch of the rows that chose the value. */
-  readonly outlines: readonly Outline[];
+  readonly outlines: readonly RowSpan[];
 }
 
 /** The least height of a row that holds two lines of text. */
@@ -157,11 +157,11 @@ export function columnShape(column: BallotColumn, request: BallotRequest): Colum
     (
       { node, state, value = '', report = 'none', forgotten, isOverwritten }: LedgerCell,
       row,
-    ): VoteShape[] => {
+    ): BallotMark[] => {
       const place = { node, x, y: rowMiddle(frame, row), isUnheard: unheard.includes(node) };
       const promised = promisedBy(node, row, ledger);
       const isCounted = isLatest && counted.includes(node);
-      const dot: VoteShape[] = [
+      const dot: BallotMark[] = [
         ...(isCounted && promised === number ? [{ ...place, kind: 'counted' as const, x: before - 6 }] : []),
         ...(isCounted && ledger.promised && promised === undefined
           ? [

@@ -31,7 +31,7 @@ export const proposalLevel = ({ top, head }: BallotFrame): number => top + head 
 export const promiseRoom = ({ kind, width }: BallotColumn, { phases = [] }: Ledger): number =>
   kind === 'open' && phases.length > 1 ? Math.round(0.52 * width) : 0;
 
-export interface Outline {
+export interface RowSpan {
   readonly top: number;
   readonly height: number;
 }
@@ -42,7 +42,7 @@ export function outlinesOf(
   { columns }: Ledger,
   frame: BallotFrame,
   margin: number,
-): readonly Outline[] {
+): readonly RowSpan[] {
   const outer = Math.min(frame.rowHeight - 1, cellHeight(frame) + 2 * margin);
   return stretchesOf(columns.flatMap((id, row) => (members.includes(id) ? row : []))).map(
     ([first, last]) => ({

@@ -7,7 +7,7 @@ import { sameShape } from '../drawing/memo.ts';
 import { textWidth } from '../drawing/text-width.ts';
 import { stacked } from '../logs/stack.ts';
 import type { BallotColumn, NamedPart } from './columns.ts';
-import { type BallotFrame, type Outline, outlinesOf, promiseRoom } from './frame.ts';
+import { type BallotFrame, type RowSpan, outlinesOf, promiseRoom } from './frame.ts';
 
 export interface BallotQuorum extends NamedQuorum {
   /** The messages that it counts: their type, and the `epoch` of their display. */
@@ -39,7 +39,7 @@ export interface QuorumShape {
   readonly isOuter: boolean;
   readonly left: number;
   readonly width: number;
-  readonly outlines: readonly Outline[];
+  readonly outlines: readonly RowSpan[];
   readonly label: string;
   /** The middle of its label, below the rows. */
   readonly labelAt: number;

@@ -17,7 +17,7 @@ import { type BoardDisplay, boardDisplay } from './display.ts';
 import { Faults } from './Faults.tsx';
 import type { BoardLayout } from './layout.ts';
 import { NOTE_SIZE } from './notes.ts';
-import { Traffic } from './Traffic.tsx';
+import { LanesView } from './LanesView.tsx';
 import '../../../shared/node/network.css';
 import '../../../shared/logs/logs.css';
 import './board.css';
@@ -113,7 +113,7 @@ function Picture(props: PictureProps): ReactElement {
         layout={layout}
         captions={captions.filter(({ node }) => notes.labels.every(({ id }) => id !== node))}
       />
-      <Traffic {...{ display, playhead, selection }} {...ofMessages} />
+      <LanesView {...{ display, playhead, selection }} {...ofMessages} />
       {notes.beside.length + notes.below.length > 0 && (
         <NoteColumn
           layout={rowsOf(layout)}

@@ -11,11 +11,11 @@ import { clamp } from '../../../ui/clamp.ts';
 import { levelOf } from './layout.ts';
 import { hueOfMessage, wordingsOnBoard } from './tokens.ts';
 import type { TrafficRequest, UsedLane } from './traffic.ts';
-import { type Address, waysOf } from './ways.ts';
+import { type LaneAddress, waysOf } from './ways.ts';
 
 export interface LaneShape extends UsedLane {
   readonly y: number;
-  readonly addresses: readonly Address[];
+  readonly addresses: readonly LaneAddress[];
   readonly trails: readonly ArrowTrail[];
   readonly labels: readonly PlacedLabel[];
   /** `at` is where it stands, unless it moves. */

@@ -4,7 +4,7 @@ import type { Point } from '../../../shared/drawing/geometry.ts';
 import type { Selection } from '../../../shared/input/selection.ts';
 import { type LinkState, linkStateOf } from '../link-state.ts';
 import { type BoardLayout, levelOf } from './layout.ts';
-import { type Address, waysOf } from './ways.ts';
+import { type LaneAddress, waysOf } from './ways.ts';
 
 export interface BoardLink extends LinkState {
   readonly isSelected: boolean;
@@ -16,7 +16,7 @@ export interface BoardLink extends LinkState {
 export interface LinkLane {
   readonly row: number;
   readonly links: readonly BoardLink[];
-  readonly addresses: readonly Address[];
+  readonly addresses: readonly LaneAddress[];
 }
 
 /** The length of the piece with the gap, in px. */

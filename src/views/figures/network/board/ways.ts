@@ -7,14 +7,14 @@ import type { BoardLayout } from './layout.ts';
 type Ends = Pick<Message, 'from' | 'to'>;
 
 /** A node's name, where a lane ends far from it. `x` is its right edge. */
-export interface Address extends Point {
+export interface LaneAddress extends Point {
   readonly text: string;
 }
 
 export interface LaneWays {
   /** From each sender to its receiver. */
   readonly paths: readonly (readonly Point[])[];
-  readonly addresses: readonly Address[];
+  readonly addresses: readonly LaneAddress[];
   /** Where a token may stand. */
   readonly stretch: readonly [left: number, right: number];
   readonly isLeftward: boolean;

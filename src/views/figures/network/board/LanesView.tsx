@@ -31,7 +31,7 @@ function stemsOf(
   });
 }
 
-export function Traffic({ display, playhead, selection, pressMessage, dropMessage }: Props): ReactElement {
+export function LanesView({ display, playhead, selection, pressMessage, dropMessage }: Props): ReactElement {
   const { layout, links, notes } = display;
   const isSkipping = useSkipping(playhead);
   const landing = useLanding(playhead);
