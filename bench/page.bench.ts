@@ -184,6 +184,12 @@ await withSites(async (browser, address, baseline) => {
       if (picture) await page.getByRole('button', { name: picture, exact: true }).click();
     },
   });
+  /** It never ends, and waits for the reader to start it. */
+  const duel = (options = ''): Program => ({
+    address: `${address}#/lab/paxos/duellists${options}`,
+    start: (page) => page.getByRole('button', { name: 'Start the run' }).click(),
+    seeks: true,
+  });
   const raft = lab('raft/five');
   /** If frames are missing only because nothing moves, this draws all of them. */
   const control: Program = {
@@ -252,13 +258,8 @@ await withSites(async (browser, address, baseline) => {
     await measure('Raft, network', { ...lab('raft/five', 'Network'), seeks: true }, 1);
     await measure('Raft, sequence', lab('raft/five', 'Sequence'), 1);
   }
-  await measure('Paxos, a duel', { ...lab('paxos/duellists'), seeks: true }, 1);
-  if (!IS_QUICK)
-    await measure(
-      'Paxos, a duel with nine acceptors',
-      { ...lab('paxos/duellists?o=acceptor:9'), seeks: true },
-      1,
-    );
+  await measure('Paxos, a duel', duel(), 1);
+  if (!IS_QUICK) await measure('Paxos, a duel with nine acceptors', duel('?o=acceptor:9'), 1);
   await measure('PBFT, network', { ...lab('pbft/seven', 'Network'), seeks: true }, 1);
   await measure('PBFT, sequence', { ...lab('pbft/seven', 'Sequence'), seeks: true }, 1);
   report(figures);
