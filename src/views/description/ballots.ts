@@ -3,6 +3,7 @@ import type { LedgerRow, ViewModel } from '../../engine/view-model.ts';
 import { listInWords, withVerb } from '../../engine/words.ts';
 import type { NodeId } from '../../engine/world.ts';
 import type { Branch, Moment } from '../../simulator/timeline/timeline.ts';
+import { ledgerAt } from '../shared/ballots/ledger-at.ts';
 import { seenChosen, unheardBy } from '../shared/ballots/seen.ts';
 import type { Marks } from '../shared/subject/marks.ts';
 import { grouped } from './grouped.ts';
@@ -33,7 +34,7 @@ export function ballotsInWords(
   viewModel: ViewModel,
   marks: Marks,
 ): string[] {
-  const ledger = viewModel.ledger?.(moment.world, moment.history);
+  const ledger = ledgerAt(moment, viewModel);
   if (!ledger) return [];
   const seen = seenChosen(moment, branch, viewModel, marks);
   const unheard = unheardBy(moment, viewModel, marks, ledger);

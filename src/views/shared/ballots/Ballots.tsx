@@ -103,7 +103,13 @@ function AdoptionsView({ adoptions }: Pick<BallotsDisplay, 'adoptions'>): ReactE
 
 const Adoptions = memoByShape(AdoptionsView, 'adoptions');
 
-export function Ballots({ display }: { readonly display: BallotsDisplay }): ReactElement {
+interface Props {
+  readonly display: BallotsDisplay;
+  /** Columns and promises glide to their new places. */
+  readonly isPlaying?: boolean;
+}
+
+export function Ballots({ display, isPlaying }: Props): ReactElement {
   const { frame, bottom, barHeight, columns, feet, promises, quorums, adoptions } = display;
   const lengths = {
     '--top': `${frame.top}px`,
@@ -114,7 +120,13 @@ export function Ballots({ display }: { readonly display: BallotsDisplay }): Reac
     '--bar': `${barHeight}px`,
   } as CSSProperties;
   return (
-    <div className="ballots" data-low={frame.head < HEAD || undefined} style={lengths} aria-hidden="true">
+    <div
+      className="ballots"
+      data-playing={isPlaying || undefined}
+      data-low={frame.head < HEAD || undefined}
+      style={lengths}
+      aria-hidden="true"
+    >
       {promises.map((promise) => (
         <PromiseBar key={promise.node} promise={promise} />
       ))}

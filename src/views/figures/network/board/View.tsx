@@ -77,6 +77,7 @@ const rowsOf = ({ width, height, ring, frame: { top, head, rowHeight } }: BoardL
 interface PictureProps extends NetworkProps {
   readonly root: RefObject<HTMLDivElement | null>;
   readonly display: BoardDisplay;
+  readonly isPlaying: boolean;
 }
 
 function Picture(props: PictureProps): ReactElement {
@@ -90,7 +91,7 @@ function Picture(props: PictureProps): ReactElement {
   );
   return (
     <>
-      <Ballots display={ballots} />
+      <Ballots display={ballots} isPlaying={props.isPlaying} />
       <Faults {...props} />
       {nodes.map((nodeShape) => (
         <NetworkNode
@@ -155,7 +156,7 @@ export function BoardView(props: NetworkProps): ReactElement {
       aria-label={`Ballots of ${world.setup.cluster.ids.join(', ')}; ${plural(world.inFlight.length, 'message')} in flight`}
       className="network network-board"
     >
-      {display && <Picture {...props} {...{ root, display }} />}
+      {display && <Picture {...props} {...{ root, display }} isPlaying={pausedAt === undefined} />}
     </div>
   );
 }

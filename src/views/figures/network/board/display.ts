@@ -3,6 +3,7 @@ import type { BoardNode, Ledger, Quorum } from '../../../../engine/view-model.ts
 import { type NodeId, nodeOf } from '../../../../engine/world.ts';
 import { messagesUpTo } from '../../../../simulator/timeline/messages.ts';
 import { type BallotsDisplay, ballotsDisplay } from '../../../shared/ballots/display.ts';
+import { ledgerAt } from '../../../shared/ballots/ledger-at.ts';
 import { withBallot } from '../../../shared/ballots/quorums.ts';
 import { seenChosen, unheardBy } from '../../../shared/ballots/seen.ts';
 import { NEUTRAL } from '../../../shared/drawing/epoch.ts';
@@ -110,7 +111,7 @@ function displayAbove(footer: number, request: BoardRequest, ledger: Ledger): Bo
 
 export function boardDisplay(request: BoardRequest): BoardDisplay | undefined {
   const { moment, viewModel, size } = request;
-  const ledger = viewModel.ledger?.(moment.world, moment.history);
+  const ledger = ledgerAt(moment, viewModel);
   if (!ledger) return undefined;
   const display = displayAbove(0, request, ledger);
   const footer = footerHeight(display.notes.below, size.width);
