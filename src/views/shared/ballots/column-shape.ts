@@ -30,6 +30,8 @@ export interface BallotRequest {
   readonly seenChosen?: readonly number[] | undefined;
   /** The rows that the picture's viewpoint has not heard from. */
   readonly unheard?: readonly NodeId[] | undefined;
+  /** The reader must see what every acceptor stores, even if no ballot can then be open. */
+  readonly keepsVotes?: boolean;
   /** The quorums that the picture is about. */
   readonly quorums?: readonly BallotQuorum[];
 }
@@ -73,8 +75,8 @@ export interface ColumnShape extends Omit<BallotColumn, 'ballots'> {
   readonly outlines: readonly RowSpan[];
 }
 
-/** The least height of a row that holds two lines of text. */
-const TWO_LINES = 34;
+/** The least heights that hold one line of the smallest text, and two. A lower cell is filled by its text. */
+const [LINE, TWO_LINES] = [17, 34];
 
 const measure = (text: string): number => textWidth(text, 'sans-measured', 12);
 export const firstThatFits = (texts: readonly string[], room: number): string =>
@@ -146,8 +148,13 @@ export function columnShape(column: BallotColumn, request: BallotRequest): Colum
     };
   }
   const cellOf = (text: string, height: number, fontSize: number): CellShape => ({
-    ...cellIn({ text }, { width: cellWidth - (cellWidth > 34 ? 5 : 0), height }, { fontSize }),
+    ...cellIn(
+      { text },
+      { width: cellWidth - (cellWidth > 34 ? 5 : 0), height: Math.max(LINE, height) },
+      { fontSize },
+    ),
     width: cellWidth,
+    height,
     hue: plain.hue,
   });
   const height = cellHeight(frame);

@@ -40,6 +40,10 @@ const widthsFor = (room: number): typeof ROOMY => (room < 320 ? TIGHT : ROOMY);
 const votesIn = ({ cells }: LedgerRow): LedgerRow['cells'] =>
   cells.filter(({ state }) => state === 'accepted');
 
+/** Whether an acceptor still stores its vote in this ballot. */
+export const isStored = (ballot: LedgerRow): boolean =>
+  votesIn(ballot).some(({ isOverwritten }) => !isOverwritten);
+
 /** The acceptors that accepted a ballot's leading value. */
 export const votersOf = (ballot: LedgerRow): readonly NodeId[] =>
   ballot.voters ?? votesIn(ballot).map(({ node }) => node);
@@ -58,7 +62,7 @@ function byImportance(
       i >= ballots.length - 1 - RECENT,
       votesIn(ballot).length > 0,
       ballot.replies?.some(({ isAwaited }) => isAwaited) === true,
-      ballot.chosen || votesIn(ballot).some(({ isOverwritten }) => !isOverwritten),
+      ballot.chosen || isStored(ballot),
       ballot.epoch.number === adopted,
       i === firstChoice || i === firstViolation,
       named.some((part) => part.ballot === ballot),

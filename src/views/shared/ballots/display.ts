@@ -11,7 +11,7 @@ import {
   firstThatFits,
   promisedBy,
 } from './column-shape.ts';
-import { columnsOf, gapOf } from './columns.ts';
+import { type BallotColumn, columnsOf, gapOf, isStored } from './columns.ts';
 import { feetOf, type FootShape } from './feet.ts';
 import { type BallotFrame, BARE_HEAD, cellHeight, promiseRoom, proposalLevel, rowMiddle } from './frame.ts';
 import { partOf, type QuorumShape, quorumShapes } from './quorums.ts';
@@ -48,13 +48,12 @@ export function ballotsDisplay(request: BallotRequest): BallotsDisplay {
   const awaited: LedgerRow = { epoch: { word, number: -1 }, by: '', cells: [], says: '', chosen: false };
   const ballots = ledger.rows.length > 0 ? ledger.rows.toReversed() : [awaited];
   const room = frame.right - frame.left;
-  const columns = columnsOf(
-    ballots,
-    frame.head === BARE_HEAD ? 0 : (ledger.phases?.length ?? 1),
-    frame.left,
-    room,
-    quorums.flatMap((one) => partOf(one, ledger) ?? []),
-  );
+  const parts = quorums.flatMap((one) => partOf(one, ledger) ?? []);
+  const arranged = (phases: number): readonly BallotColumn[] =>
+    columnsOf(ballots, phases, frame.left, room, parts);
+  const usual = arranged(frame.head === BARE_HEAD ? 0 : (ledger.phases?.length ?? 1));
+  const hidesVotes = usual.some(({ kind, ballots: folded }) => kind === 'folded' && folded.some(isStored));
+  const columns = request.keepsVotes && hidesVotes ? arranged(0) : usual;
   const shapes = columns.map((column) => columnShape(column, request));
   const indexOf = (number: number | undefined): number =>
     columns.findLastIndex((column) => column.ballots.some(({ epoch }) => epoch.number === number));

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { paxosEpisode } from '../../../../../tools/testing/paxos-episodes.ts';
+import { languageOf } from '../../../../course/lesson/language/script.ts';
 import { linksBetween } from '../../../../engine/action.ts';
 import { nodeOf } from '../../../../engine/world.ts';
 import { openScenario } from '../../../../playback/player/scenario.ts';
@@ -83,6 +84,33 @@ describe.each([LAPTOP, PHONE])('in random runs at $width px', (size) => {
     for (const { ballots } of chosen)
       expect(ballots.columns.map(({ outcome }) => outcome)).toContain('chosen');
   });
+});
+
+it('shows a phone every stored vote while the reader delivers the messages', () => {
+  const stored = ({ ballots }: ReturnType<typeof boardAt>) =>
+    ballots.columns.flatMap(({ votes }) => votes.filter(({ kind }) => kind === 'stored')).length;
+  const run = scenario('9001');
+  const language = languageOf(paxos);
+  const lines = [
+    'drop all',
+    'restart P1',
+    'retry P1',
+    'prepare P1 with A1 A2 A4',
+    'accept P1 with A4',
+    'drop all',
+  ].concat(['retry P2', 'prepare P2 with A1 A2 A5', 'accept P2 with A5', 'drop all', 'retry P1']);
+  for (const text of lines) {
+    const line = language.action(text, { nodes: latest(run).world.setup.cluster.ids });
+    if (!line.ok) throw new Error(line.message);
+    line.play(run, 0);
+  }
+  expect(stored(boardOf(run, { size: PHONE }))).toBeLessThan(5);
+  expect(stored(boardOf(run, { size: PHONE, isManual: true }))).toBe(5);
+});
+
+it('writes a value whole in a very low row', () => {
+  const { ballots } = boardOf(scenario('9001'), { size: { width: 540, height: 180 } });
+  expect(ballots.columns[0]!.votes.flatMap(({ cell }) => cell?.text ?? [])).toEqual(['cat', 'cat', 'cat']);
 });
 
 it('keeps a message in its lane while it travels', () => {

@@ -88,6 +88,7 @@ function displayAbove(footer: number, request: BoardRequest, ledger: Ledger): Bo
   const ballots = ballotsDisplay({
     ledger,
     quorums: named,
+    keepsVotes: isManual,
     frame: { ...layout.frame, right: layout.frame.right - railed * QUORUM - (named.length > 1 ? 4 : 0) },
     word: viewModel.nodeDisplay(nodeOf(world, others.at(-1)!), world).epoch?.word ?? 'ballot',
     firstEpoch: viewModel.firstEpoch,
