@@ -23,7 +23,13 @@ const OwnProtocol =
   import.meta.env.MODE === 'single'
     ? NoExercises
     : fetched(async () => (await import('../features/build/OwnProtocol.tsx')).OwnProtocol);
-const LabPage = fetched(async () => (await import('../app/lab/LabPage.tsx')).LabPage);
+const LabPage = fetched(async () => {
+  const [page] = await Promise.all([
+    import('../app/lab/LabPage.tsx'),
+    import('../app/workbench/RunFigure.tsx').then(({ fetchFigureFrame }) => fetchFigureFrame()),
+  ]);
+  return page.LabPage;
+});
 const EmbedLab = fetched(async () => (await import('../features/teach/embed/EmbedLab.tsx')).EmbedLab);
 
 const LAB_TOOLS: SideTools = {

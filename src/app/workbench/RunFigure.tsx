@@ -34,6 +34,10 @@ const Panels = lazyPart(async () => (await import('./Panels.tsx')).Panels, {
   waiting: <div className="figure-panels" />,
 });
 
+/** Loads the parts around the picture. Each moves the nodes when it arrives, so a press that was aimed before then would miss. */
+export const fetchFigureFrame = (): Promise<unknown> =>
+  Promise.all([Panels, PictureSwitch, PanelMenu].map((part) => part.fetch()));
+
 const Sentence = lazyPart(async () => (await import('./Sentence.tsx')).Sentence, {
   isWanted: ({ isHidden }) => !isHidden,
 });

@@ -82,10 +82,10 @@ interface LazyOptions<P> {
 export function lazyPart<P extends object>(
   load: () => Promise<ComponentType<P>>,
   { waiting = null, isWanted = () => true, onClose }: LazyOptions<P> = {},
-): NamedExoticComponent<P> {
+): NamedExoticComponent<P> & Pick<Fetched<P>, 'fetch'> {
   const Part = fetched(load, waiting);
   loads.add(Part.fetch);
-  return memo(function Late(props: P) {
+  const part = memo(function Late(props: P) {
     const close = onClose ?? ('onClose' in props ? (props.onClose as () => void) : undefined);
     const instead = (error: Error): ReactNode => {
       if (!isWanted(props)) return null;
@@ -107,6 +107,7 @@ export function lazyPart<P extends object>(
       </ErrorBoundary>
     );
   });
+  return Object.assign(part, { fetch: Part.fetch });
 }
 
 /** Loads all registered lazy parts, so that the page keeps working without a network. */
