@@ -46,7 +46,7 @@ const registry: Record<string, ProtocolCard> = {
   broadcast: card('model', 'Reliable broadcast', 'four', async () => (await import('./broadcast/broadcast.ts')).broadcast),
   'two-phase-commit': card('main', 'Two-phase commit', 'three', async () => (await import('./two-phase-commit/two-phase-commit.ts')).twoPhaseCommit),
   shuttle: card('model', 'Space Shuttle computers', 'history', async () => (await import('./shuttle/shuttle.ts')).shuttle),
-  generals: card('main', 'Byzantine generals', 'four', async () => (await import('./generals/generals.ts')).generals),
+  generals: card('main', 'Byzantine generals', 'loyal', async () => (await import('./generals/generals.ts')).generals),
   signed: card('further', 'Signed generals', 'three', async () => (await import('./generals/signed.ts')).signed),
 };
 

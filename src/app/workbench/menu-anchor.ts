@@ -42,5 +42,5 @@ export function middleOf({ left, top, right, bottom }: Rect): Rect {
   return { left: x, right: x, top: y, bottom: y };
 }
 
-/** Beside the node, hiding as little of the other nodes as it can. */
-export const NODE_MENU = clearOf('.figure-main [data-node]');
+/** Beside the node, hiding as little of the other nodes as it can. A general's menu stays open while the lab explains each lie. */
+export const NODE_MENU = clearOf('.figure-main [data-node], .lab-main:has(.camp) .lab-column');

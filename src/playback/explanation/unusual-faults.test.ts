@@ -570,7 +570,9 @@ it('does not count a message that misses an early round as a fault of its link',
   const { run } = linkedWhatIf('generals/loyal?do=0.0.fire.L1.round');
   advance(run, Infinity);
   const { world, history } = latest(run);
-  expect(run.protocol.viewModel.faultBound!(world, history)!.says).toContain('3 delivery faults');
+  expect(run.protocol.viewModel.faultBound!(world, history)!.says).toContain(
+    'network faults make it look like 3.',
+  );
 });
 
 it('does not pass off the least safe count as the quorum of six PBFT replicas', async () => {

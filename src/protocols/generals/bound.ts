@@ -17,11 +17,13 @@ function faultsIn(
   const unreliableSenders = (history as GeneralsHistory | undefined)?.unreliableSenders ?? [];
   const links = unreliableSenders.filter((id) => !faulty.includes(id)).length;
   const are = faulty.length + links;
+  // Isolating one general silences all the others toward it, so a bare count would be a riddle.
+  if (links > 0 && are > 1) return { are, links, thereAre: `network faults make it look like ${are}` };
   const count = faulty.every((id) => id in world.byzantine)
     ? links === 0
       ? are || 'none'
-      : plural(are, links === are ? 'delivery fault' : 'fault')
-    : plural(are, links === 0 ? 'faulty general' : 'fault');
+      : '1 delivery fault'
+    : plural(are, 'faulty general');
   return { are, links, thereAre: `there ${are > 1 ? 'are' : 'is'} ${count}` };
 }
 

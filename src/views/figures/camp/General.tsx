@@ -122,6 +122,7 @@ function GeneralView({
       {decision.text}
     </span>
   );
+  const isInline = detail === 'initials' || (detail === 'least' && general.hasTallyBelow);
   const nameNames = ['camp-name', ...placementClasses(plot, nameSideOf(plot))];
   return (
     <div className={names.join(' ')} style={style}>
@@ -148,9 +149,9 @@ function GeneralView({
       <div className={nameNames.join(' ')} style={boxStyle(plot.name)} aria-hidden="true">
         <b translate="no">
           {id}
-          {detail === 'initials' && decided}
+          {isInline && decided}
         </b>
-        {detail === 'least' && decided ? (
+        {!hasHead && !isInline && decided ? (
           decided
         ) : (!hasHead || general.hasTallyBelow) && role === '' && general.chips.length > 0 ? (
           <Chips {...general} />

@@ -4,7 +4,7 @@ import { createCluster, type Message, messageId, type World } from '../../../eng
 import { distance, distanceToSegment } from '../../shared/drawing/geometry.ts';
 import { emptyWorld } from '../../../../tools/testing/empty-world.ts';
 import { boxAt, depth, touch } from './box.ts';
-import { chipsOf } from './general-shape.ts';
+import { chipsOf, generalOf } from './general-shape.ts';
 import { campLayout } from './layout.ts';
 import { keyframesOn } from './Messenger.tsx';
 import { obstaclesOf } from './general-place.ts';
@@ -314,4 +314,15 @@ describe('on the projector', () => {
     );
     expect(roads[gaps.indexOf(Math.min(...gaps))]!.to).toBe(to);
   });
+});
+
+it('keeps the tally of seven generals beside their decisions on a phone', () => {
+  const received = ['EAT', 'EAT', 'EAT', 'EAT', 'NAP', 'NAP'].map(word);
+  const counting: ViewModel = {
+    ...viewModel,
+    nodeDisplay: (node, world) => ({ ...viewModel.nodeDisplay(node, world), received }),
+  };
+  const { plots, detail } = campLayout(390, 287, namesOf(7), false);
+  const { decision, chips } = generalOf(worldOf(7), counting, plots[1]!, detail, [], true, false)!;
+  expect([detail, decision?.text, chips.map(({ count }) => count)]).toEqual(['least', 'E', [4, 2]]);
 });

@@ -63,14 +63,15 @@ function nameOf(general: GeneralShape, detail: Detail, { smallest }: FontSizes):
   const { id, plot, role, decision, up, traitor, isFaulty } = general;
   const { name, spacing, banner } = LETTERING[detail];
   const isInitials = detail === 'initials';
+  const isInline = isInitials || general.hasTallyBelow;
   const decided =
     !banner && decision && up && !traitor && !isFaulty ? widthOf(decision.text, smallest) + 10 : 0;
   const below =
-    (isInitials ? 0 : decided) ||
+    (isInline ? 0 : decided) ||
     widthOf(isInitials ? role : role.toUpperCase(), smallest, spacing) ||
     (banner && !general.hasTallyBelow ? 0 : chipsOf(general, smallest, isInitials ? 4 : 12));
   const rows = [
-    { width: widthOf(id, name) + (isInitials ? decided : 0), height: 1.1 * name },
+    { width: widthOf(id, name) + (isInline ? decided : 0), height: 1.1 * name },
     ...(below > 0 ? [{ width: below, height: 1.3 * smallest }] : []),
   ];
   return stacked(rows, plot.name, 0.5, nameSideOf(plot));

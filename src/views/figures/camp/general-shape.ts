@@ -71,9 +71,11 @@ const countedChips = (words: readonly ValueDisplay[]): readonly ReceivedChip[] =
     })
     .sort((a, b) => b.count - a.count);
 
-/** Up to three values are listed, and more are counted. */
+/** More values than this are counted. */
+const MOST_LISTED = 3;
+
 const initialsOf = (words: readonly ValueDisplay[]): readonly ReceivedChip[] =>
-  (words.length > 3 ? countedChips(words) : words.map((word) => chipOf(word))).map(abbreviated);
+  (words.length > MOST_LISTED ? countedChips(words) : words.map((word) => chipOf(word))).map(abbreviated);
 
 /** Fits values into `room` px: one chip each, else with counts, else as initials, else truncated. */
 export function chipsOf(
@@ -122,7 +124,10 @@ export function generalOf(
   const fault = !up ? 'crashed' : traitor ? 'traitor' : isFaulty ? 'faulty' : undefined;
   const room = ROOM[detail];
   const isTaken = decision !== undefined && detail !== 'full';
-  const hasTallyBelow = isTaken && !fault && heard.length > 0 && detail !== 'least' && detail !== 'initials';
+  // In the least room a few values can be read from the arrows, but a count of many cannot.
+  const hasTallyBelow =
+    isTaken && !fault && heard.length > (detail === 'least' ? MOST_LISTED : 0) && detail !== 'initials';
+  const isInitial = detail === 'initials' || (detail === 'least' && hasTallyBelow);
   const role = fault ?? (isShort || hasTallyBelow ? '' : display.role);
   const fitted = chipsOf(heard, room.chips);
   // Two counted initials, such as 4× A and 2× R, are narrower than their estimate.
@@ -144,11 +149,10 @@ export function generalOf(
     hasTallyBelow,
     ...(isTaken && !hasTallyBelow ? { chips: [], more: 0 } : values),
     thought: decision === undefined && textWidth(thought, 'serif', 13) <= room.thought ? thought : '',
-    decision: decision && chipOf(decision),
+    decision: decision && (isInitial ? abbreviated(chipOf(decision)) : chipOf(decision)),
     ...(detail === 'initials' && {
       chips: initialsOf(heard),
       more: 0,
-      decision: decision && abbreviated(chipOf(decision)),
     }),
     isHighlighted: quorums.some(({ members }) => members.includes(plot.id)),
     says: `${plot.id}, ${words}${isFaulty ? ', faulty' : ''}`,
