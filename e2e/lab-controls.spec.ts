@@ -109,3 +109,66 @@ test('on a low screen, the inspector shows all of a leader’s variables beside 
   await expect(page.locator('.lab-variables').getByText(/ms left/)).toBeInViewport({ ratio: 1 });
   await expect(page.locator('.lab-algorithm').getByText('if success:')).toBeInViewport();
 });
+
+for (const lab of ['generals', 'paxos'])
+  for (const width of [390, 1280])
+    test(`on a slow network, the nodes of ${lab} stay where they appear at ${width} px`, async ({ page }) => {
+      await page.setViewportSize({ width, height: 720 });
+      await page.route('**/*.js', (route) => setTimeout(() => void route.continue().catch(() => {}), 400));
+      await page.goto(`#/lab/${lab}`, { waitUntil: 'commit' });
+      const node = page.locator('.figure-main [data-node=L1]');
+      const first = await page.evaluate(async () => {
+        const find = () => document.querySelector('.figure-main [data-node=L1]');
+        while (!find()) await new Promise(requestAnimationFrame);
+        const { x, y } = find()!.getBoundingClientRect();
+        return { x, y };
+      });
+      await expect(page.locator('.figure-choice')).toBeVisible();
+      await page.waitForLoadState('networkidle');
+      const { x, y } = (await node.boundingBox())!;
+      expect(Math.hypot(x - first.x, y - first.y)).toBeLessThan(2);
+    });
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
+
+  test('a tap on a busy link offers to cut it, and the bar then keeps to one row', async ({ page }) => {
+    await openLab(page, 'pbft/four?seed=1&at=6&mode=paused');
+    const taps = await page.locator('.link:not([data-link*=C]) > path').evaluateAll((paths) =>
+      (paths as SVGPathElement[]).flatMap((path) =>
+        [0.3, 0.7].map((share) => {
+          const { x, y } = path
+            .getPointAtLength(share * path.getTotalLength())
+            .matrixTransform(path.getScreenCTM()!);
+          return { x, y, ends: path.parentElement!.dataset.link!.split(' ') };
+        }),
+      ),
+    );
+    expect(taps).toHaveLength(12);
+    for (const { x, y, ends } of taps) {
+      await page.keyboard.press('Escape');
+      await page.touchscreen.tap(x, y);
+      await expect(page.getByRole('dialog')).toContainText(
+        new RegExp(`Cut the link ${ends.join('–')}|between ${ends.join(' and ')}`),
+      );
+    }
+    await page.getByRole('dialog').getByRole('button', { name: /^Cut/ }).first().tap();
+    const tops = await Promise.all(
+      ['Heal', 'Cut', 'Reset'].map(async (name) => (await button(page, name).boundingBox())!.y),
+    );
+    expect(new Set(tops).size).toBe(1);
+  });
+
+  test('a long sentence leaves the generals’ bound in view', async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await openLab(page, 'generals/four?seed=3');
+    await (await menuOf(page, 'L1')).getByRole('button', { name: 'Isolate' }).click();
+    await page.getByRole('button', { name: /^(Play|Pause|New run)$/ }).waitFor();
+    if (await button(page, 'Play').isVisible()) await button(page, 'Play').click();
+    const sentence = page.getByTestId('sentence');
+    await expect(sentence).toContainText('L3 decides RETREAT');
+    await expect(sentence).toBeVisible();
+    const bound = (await page.locator('.camp-bound').boundingBox())!;
+    expect((await sentence.boundingBox())!.y).toBeGreaterThanOrEqual(bound.y + bound.height - 1);
+  });
+});

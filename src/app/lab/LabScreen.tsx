@@ -30,6 +30,7 @@ import { SelectionMenu } from '../workbench/SelectionMenu.tsx';
 import { useShownExplanation } from '../workbench/shown-explanation.ts';
 import { FaultHint } from './FaultHint.tsx';
 import { FaultsInEffect } from './FaultsInEffect.tsx';
+import { HandHint } from './HandHint.tsx';
 import { LabAddress, momentRoute } from './LabAddress.ts';
 import { LabColumn } from './LabColumn.tsx';
 import { LabHeader } from './LabHeader.tsx';
@@ -249,13 +250,7 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
                 startsWithoutPanel={needsNoTable(lab)}
                 panelsElsewhere={stateModelOf(protocol) ? IN_PICTURES_AND_QUESTIONS : IN_PICTURES}
                 narratesWhenPaused
-                hint={
-                  isByHand ? (
-                    'Choose a message to deliver it, or a node to act on it. To drop one, open its row in the list.'
-                  ) : (
-                    <FaultHint player={player} />
-                  )
-                }
+                hint={isByHand ? <HandHint player={player} /> : <FaultHint player={player} />}
               />
             </HidesPointers>
             <LabColumn

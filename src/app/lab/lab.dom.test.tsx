@@ -100,7 +100,7 @@ describe('faults', () => {
       await click(all('[data-message]')[0]!);
       return all('.message-menu button').map(({ textContent }) => textContent);
     };
-    expect(await offers()).toEqual(['Deliver', 'Drop', 'More ›']);
+    expect(await offers()).toEqual(['Deliver', 'Drop', 'Cut the link C–L1', 'More ›']);
     await click(node('C'), 'More ›');
     await fill(all('.node-menu select')[0]!, 'honest');
     await press('Escape');
@@ -108,6 +108,7 @@ describe('faults', () => {
       ...Array<unknown>(3).fill(expect.stringMatching(/^Say [A-Z]+$/)),
       'Deliver',
       'Drop',
+      'Cut the link C–L1',
       'More ›',
     ]);
     await click('Say EAT');
@@ -123,6 +124,16 @@ describe('faults', () => {
     expect(inFlight()).toBe('3');
     await click(all('[data-message]')[0]!, 'Drop');
     expect(inFlight()).toBe('2');
+  });
+
+  it('cuts a link from a message that covers it, and still offers the dialog for a second cut', async () => {
+    await openPage('#/lab/pbft/four?seed=1&at=6&mode=paused');
+    await click(all('[data-message]')[0]!);
+    const [offer] = texts('.message-menu button').filter((name) => name.startsWith('Cut the link'));
+    await click(offer!);
+    expect(cutLinks()).toEqual([offer!.match(/S\d/g)!.join(' ')]);
+    const inBar = texts('.playback-row > button');
+    expect(inBar).toEqual(expect.arrayContaining(['Heal', expect.stringMatching(/^Partition/)]));
   });
 
   it('partitions the network, cuts one link, and sets the loss', async () => {
@@ -170,6 +181,25 @@ describe('faults', () => {
     expect(all('.camp-traitor, .camp-faulty')).toEqual([]);
   });
 
+  it('opens on loyal generals, but keeps the run of a link that names no scenario', async () => {
+    await openPage('#/lab/generals');
+    expect([location.hash, all('.camp-traitor')]).toEqual([expect.stringContaining('/loyal'), []]);
+    await openPage('#/lab/generals?seed=3');
+    expect(all('.camp-traitor')).toHaveLength(1);
+  });
+
+  it('lets a new traitor use the words of another', async () => {
+    await openPage('#/lab/generals/four?seed=3');
+    await click(node('L1'), 'Make it a traitor');
+    expect(texts('.lie-choices > :first-child button')).toEqual([
+      'ATTACK',
+      'RETREAT',
+      'EAT',
+      'NAP',
+      'nothing',
+    ]);
+  });
+
   it('shows the camp as one general sees it', async () => {
     await openPage('#/lab/generals/four?seed=1&at=12&mode=paused');
     expect(all('.camp-traitor')).toHaveLength(1);
@@ -182,7 +212,9 @@ describe('faults', () => {
 
 it('lets a proposer start a higher ballot by hand, and drops one of its messages', async () => {
   await openPage('#/lab/paxos/three?seed=1&mode=by-hand');
+  expect(text('.figure-hint')).toMatch(/^No message is waiting\..* P1 for “Propose cat”\.$/);
   await click('Propose cat: P1', 'Drop all', 'Start a higher ballot: P1');
+  expect(text('.figure-hint')).toMatch(/^Choose a message/);
   expect(texts('.hand-group')).toEqual(['P1’s Prepare to A1, A2 and A3']);
   expect(node('P1').getAttribute('aria-label')).toMatch(/ballot 3/);
   await click(all('.hand-group')[0]!, 'Drop P1’s Prepare to A2');

@@ -39,19 +39,16 @@ function BranchMenu({ player }: { readonly player: Player }): ReactElement | nul
 interface FurtherControlsProps {
   readonly player: Player;
   readonly kind: 'lab' | 'lesson';
-  readonly onPartition: () => void;
   readonly onNextKeyEvent: (() => void) | undefined;
   readonly manual: boolean;
   readonly isStart: boolean;
   readonly isEnd: boolean;
   /** Nothing follows the moment on screen. */
   readonly isStuck: boolean;
-  /** The bar shows Heal instead of Partition. */
-  readonly isParted: boolean;
 }
 
 export function FurtherControls(props: FurtherControlsProps): ReactElement {
-  const { player, kind, onPartition, onNextKeyEvent, manual, isStart, isEnd, isStuck, isParted } = props;
+  const { player, kind, onNextKeyEvent, manual, isStart, isEnd, isStuck } = props;
   return (
     <>
       <IconButton
@@ -95,11 +92,6 @@ export function FurtherControls(props: FurtherControlsProps): ReactElement {
       )}
       <Now player={player} />
       <BranchMenu player={player} />
-      {isParted && (
-        <Button variant="quiet" kbd="J" onClick={onPartition}>
-          Partition
-        </Button>
-      )}
     </>
   );
 }

@@ -1,19 +1,22 @@
-/** The menu of a message: deliver it, drop it or, if its sender is a traitor, make it say something else. The rest is behind More. */
+/** The menu of a message: deliver it, drop it, cut its link or, if its sender is a traitor, make it say something else. The rest is behind More. */
 import { type ReactElement, useEffect, useRef, useState } from 'react';
 import type { Action } from '../../engine/action.ts';
 import { adversaryOf } from '../../engine/equivocation.ts';
 import type { Message } from '../../engine/world.ts';
+import type { LinkEnds } from '../../views/shared/input/selection.ts';
 import { messageInWords } from '../../views/shared/labels/spoken.ts';
 import { Button } from '../../views/ui/Button.tsx';
 import { isFocusFree } from '../shell/focus.ts';
 import { InvitedChoice } from './InvitedChoice.tsx';
-import { type MessageScope, offersFor } from './message-offers.ts';
+import { cutsFor, type MessageScope, offersFor } from './message-offers.ts';
 import { pressedMove } from './task-input.ts';
 import { TamperForm } from './ByzantineMenu.tsx';
 
 interface MessageMenuProps extends MessageScope {
   /** The messages that share the pressed token. Of several, the reader first chooses one. */
   readonly messages: readonly Message[];
+  /** The links under the press, which need not be their own. */
+  readonly covers: readonly LinkEnds[] | undefined;
   readonly act: (...actions: readonly Action[]) => void;
 }
 
@@ -33,11 +36,13 @@ function OneMessage({
     <>
       <p className="menu-says">{messageInWords(player.protocol.viewModel.messageDisplay(message, world))}</p>
       <InvitedChoice player={player} selection={{ kind: 'message', id: message.id }} act={act} />
-      {(showsMore ? [...main, ...more] : main).map(({ label, actions }) => (
-        <Button key={label} variant="quiet" onClick={() => act(...actions)}>
-          {label}
-        </Button>
-      ))}
+      {[...main, ...cutsFor(props, [...(props.covers ?? []), message]), ...(showsMore ? more : [])].map(
+        ({ label, actions }) => (
+          <Button key={label} variant="quiet" onClick={() => act(...actions)}>
+            {label}
+          </Button>
+        ),
+      )}
       {showsMore
         ? isEditable && (
             <TamperForm tampering={adversaryOf(player.protocol).tampering!} message={message} act={act} />
@@ -72,6 +77,11 @@ function Crowd({
           </Button>
         );
       })}
+      {cutsFor(props, [...(props.covers ?? []), ...messages]).map(({ label, actions }) => (
+        <Button key={label} variant="quiet" onClick={() => act(...actions)}>
+          {label}
+        </Button>
+      ))}
     </>
   );
 }

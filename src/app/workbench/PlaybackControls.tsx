@@ -144,9 +144,7 @@ export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
           </div>
         )}
         <div id={rest} className="playback-rest" hidden={!isExpanded}>
-          <FurtherControls
-            {...{ player, kind, onPartition, onNextKeyEvent, manual, isStart, isEnd, isStuck, isParted }}
-          />
+          <FurtherControls {...{ player, kind, onNextKeyEvent, manual, isStart, isEnd, isStuck }} />
         </div>
         <span className="playback-gap" />
         {kind === 'lab' && hasHistory && <UndoButtons player={player} isCompact />}
@@ -155,11 +153,14 @@ export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
             <span>Send </span>request
           </Button>
         )}
-        <Button
-          aria-keyshortcuts={isParted ? undefined : 'J'}
-          onClick={isParted ? () => player.act({ kind: 'heal' }) : onPartition}
-        >
-          {isParted ? 'Heal' : 'Partition'}
+        {isParted && (
+          <Button className="playback-heal" onClick={() => player.act({ kind: 'heal' })}>
+            Heal
+          </Button>
+        )}
+        <Button aria-keyshortcuts="J" onClick={onPartition}>
+          <span>Partition</span>
+          {isParted && onRequest && <span className="playback-cut">Cut</span>}
         </Button>
         {aside}
       </div>

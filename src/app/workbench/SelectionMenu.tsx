@@ -104,7 +104,7 @@ export function SelectionMenu(props: SelectionMenuProps): ReactElement | null {
           onClose={onClose}
           position={NODE_MENU}
         >
-          <MessageMenu {...{ player, world, messages, act, allows }} />
+          <MessageMenu {...{ player, world, messages, act, allows }} covers={selection.covers} />
           <HoldTime player={player} onOvertaken={onClose} />
         </Popover>
       ) : null;

@@ -1,13 +1,15 @@
 /** What can be done with a message, in its menu and in a task's list of moves. */
-import type { Action } from '../../engine/action.ts';
+import { type Action, linksBetween } from '../../engine/action.ts';
 import { adversaryOf } from '../../engine/equivocation.ts';
-import type { Message, World } from '../../engine/world.ts';
+import { isCut, type Message, type World } from '../../engine/world.ts';
 import type { Player } from '../../playback/player/player.ts';
+import type { LinkEnds } from '../../views/shared/input/selection.ts';
 import { messageActionsOf } from './action-menus.ts';
 import { replacementsFor } from './byzantine-messages.ts';
 import { lieIn } from './liar.ts';
 
 const MAIN_LIES = 3;
+const MOST_CUTS = 3;
 
 export interface MessageScope {
   readonly player: Player;
@@ -57,4 +59,20 @@ export function offersFor({ player, world, allows }: MessageScope, message: Mess
     more: [...handling, ...lies].filter((one) => !main.includes(one)),
     isEditable: words !== undefined,
   };
+}
+
+/** A busy link is covered by messages, so a press that is meant for the link lands on one of them. */
+export function cutsFor(
+  { player, world, allows }: MessageScope,
+  links: readonly LinkEnds[],
+): readonly Offer[] {
+  const cuts = new Map<string, Action>();
+  for (const { from, to } of links) {
+    const ends = world.setup.cluster.ids.filter((id) => id === from || id === to);
+    const action: Action = { kind: 'cut', links: linksBetween([from], [to]) };
+    const isOpen = from !== to && !(isCut(world, from, to) && isCut(world, to, from));
+    if (isOpen && allows?.(action) !== false && player.accepts(action))
+      cuts.set(`Cut the link ${ends.join('–')}`, action);
+  }
+  return [...cuts].slice(0, MOST_CUTS).map(([label, action]) => ({ label, actions: [action] }));
 }

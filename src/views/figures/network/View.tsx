@@ -4,8 +4,10 @@ import { plural } from '../../../engine/words.ts';
 import type { ViewModel } from '../../../engine/view-model.ts';
 import { nodeOf, type World } from '../../../engine/world.ts';
 import { type NetworkProps, useNetworkInput } from '../../shared/input/network-input.ts';
+import { linkAt, linksNear } from '../../shared/input/link-at.ts';
+import { contentPointIn } from '../../shared/partition/node-places.ts';
 import { useMarks } from '../../shared/subject/marks.ts';
-import { distanceToSegment, type Point } from '../../shared/drawing/geometry.ts';
+import type { Point } from '../../shared/drawing/geometry.ts';
 import { useStableCallback } from '../../shared/drawing/memo.ts';
 import { useSize } from '../../shared/drawing/size.ts';
 import { annotationsOf } from '../../shared/arrows/annotations.ts';
@@ -36,9 +38,6 @@ import { smallNetwork } from './small.ts';
 import { configurationsOf, memberParts } from './configurations.ts';
 import { loadSeals } from './holdings/load-seals.ts';
 import { holdingsDisplay } from './holdings/display.ts';
-
-/** The hit distance for links, in px. */
-const LINK_REACH = 12;
 
 /** The rows of nodes as JSON; undefined for a ring. */
 function rowsAsText(world: World, viewModel: ViewModel): string | undefined {
@@ -191,15 +190,21 @@ export function NetworkView(props: NetworkProps): ReactElement {
   const { resting, em, moves } = useArrangement(root, partsOf, annotations, props);
   const order = layout ? [...layout.ring, ...layout.aside] : [];
 
-  const { stop, press, walk, pressMessage, dropMessage } = useNetworkInput(root, order, props);
+  const lines = (): Parameters<typeof linkAt>[0] =>
+    display?.links.map((link) => ({ ...link, line: link.path })) ?? [];
+  const pressedAt = useRef<Point>(undefined);
+  const { stop, press, walk, pressMessage, dropMessage } = useNetworkInput(root, order, {
+    ...props,
+    onSelect(pressed) {
+      const at = pressedAt.current;
+      onSelect(pressed?.kind === 'message' && at ? { ...pressed, covers: linksNear(lines(), at) } : pressed);
+    },
+  });
   const heal = useCallback(() => {
     onAct({ kind: 'heal' });
   }, [onAct]);
 
-  const pressGround = useStableCallback((at: Point): void => {
-    const link = display?.links.find(({ a, b }) => distanceToSegment(at, a, b) < LINK_REACH);
-    onSelect(link && { kind: 'link', from: link.from, to: link.to });
-  });
+  const pressGround = useStableCallback((at: Point): void => onSelect(linkAt(lines(), at)));
 
   const selectedLink = selection?.kind === 'link' ? [selection.from, selection.to] : [];
   return (
@@ -208,6 +213,8 @@ export function NetworkView(props: NetworkProps): ReactElement {
       role="group"
       aria-label={`Network of ${cluster.ids.join(', ')}; ${plural(world.inFlight.length, 'message')} in flight`}
       className={`network${compact ? ' network-compact' : ''}${rows === undefined ? '' : ' network-rows'}${layout?.low ? ' network-low' : ''}`}
+      onPointerDownCapture={(event) => (pressedAt.current = contentPointIn(event.currentTarget, event))}
+      onKeyDownCapture={() => (pressedAt.current = undefined)}
       data-waiting={(props.isManual && props.moment.world.inFlight.length > 0) || undefined}
     >
       {display && layout && annotations && (
