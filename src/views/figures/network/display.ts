@@ -74,6 +74,12 @@ function lacksRoom({ middle }: PartitionLine, layout: NetworkLayout, labels: rea
   );
 }
 
+/** The same layout, in which only the nodes take room. */
+function withNodesOnly(layout: NetworkLayout): NetworkLayout {
+  const places = [...layout.places].map(([id, { holdings: _, ...place }]) => [id, place] as const);
+  return { ...layout, places: new Map(places) };
+}
+
 /** The partition lines between the groups. There are none if they have no room. */
 function partitionLinesOf(
   groups: readonly (readonly NodeId[])[],
@@ -95,10 +101,12 @@ function partitionLinesOf(
     [...sides][0] ?? groups.reduce((best, group) => (group.length > best.length ? group : best), []);
   const islands = groups.filter((group) => group !== kept).map((group) => island(group, layout));
   const alone = castaways.map((id) => island([id], layout));
+  const choices = [...(isMisleading ? [] : [across]), islands].map((parts) => [...parts, ...alone]);
+  const fitting = (room: NetworkLayout): readonly PartitionLine[] | undefined =>
+    choices.find((lines) => !lines.some((line) => lacksRoom(line, room, labels)));
+  // A row of seals is wide, and a line that passes behind it is plainer than a broken mark on every link.
   const partitionLines =
-    [...(isMisleading ? [] : [across]), islands]
-      .map((parts) => [...parts, ...alone])
-      .find((lines) => !lines.some((line) => lacksRoom(line, layout, labels))) ?? [];
+    fitting(layout) ?? (layout.sealRows ? fitting(withNodesOnly(layout)) : undefined) ?? [];
   drawn.set(layout, { key, partitionLines });
   return partitionLines;
 }
