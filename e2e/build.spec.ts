@@ -58,7 +58,7 @@ test('a failure shows each step with its handler, changes and output, and is tri
     /committed A1 at index 1\. Later S\d became leader of term \d without it/,
   );
   await expect(page.getByRole('group', { name: 'Sequence diagram' })).toBeVisible();
-  await page.locator('.build-picture').getByText('Logs', { exact: true }).click();
+  await page.locator('.build-picture fieldset').getByText('Logs', { exact: true }).click();
   await expect(page.locator('.build-figure [data-entry]').first()).toBeVisible();
   await page.setViewportSize({ width: 1440, height: 900 });
   await expect(page.locator('.build-figure .figure-panels .logs-legend')).toBeInViewport({ ratio: 1 });

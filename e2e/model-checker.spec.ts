@@ -63,12 +63,11 @@ test('finds and plays a counterexample for a disabled rule @ci', async ({ open: 
   await panel(page).getByRole('link', { name: 'Compare with the rule on' }).click();
   await expect(page.locator('.workbench-beside .figure-weakened')).toHaveCount(1);
   await page.keyboard.press('End');
-  await expect(page.getByRole('region', { name: 'Paxos, left', exact: true })).toContainText(
-    'Agreement is violated:',
-  );
-  await expect(page.getByRole('region', { name: 'Paxos, right', exact: true })).not.toContainText(
-    'Agreement is violated:',
-  );
+  const choices = (side: string) =>
+    page.getByRole('region', { name: `Paxos, ${side}`, exact: true }).locator('.ballot-foot[data-outcome]');
+  await expect(choices('left').last()).toContainText('also chosen');
+  await expect(choices('right').first()).toHaveAttribute('data-outcome', 'chosen');
+  await expect(choices('right').and(page.locator('[data-outcome=violation]'))).toHaveCount(0);
   await expect(page.locator('.lesson-warning')).toHaveCount(0);
 });
 

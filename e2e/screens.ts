@@ -141,9 +141,15 @@ export const screens: Readonly<Record<string, ScreenSpec>> = {
   'earlier edition': { at: '#/lesson/raft-old-leaders.0.10.0', sign: '.edition-note' },
   answer: { at: '#/lesson/raft-log-repair/short?stop=run-until-2', sign: '.question-why' },
   'quorum progress': {
-    at: '#/lab/paxos/9001',
+    at: '#/lab/raft/five?seed=42&at=5&rev=6',
     enter: (page) => showBelow(page, 'Quorum progress'),
     sign: '.quorum-progress',
+    within: '.figure-panels',
+  },
+  'ballot board': { at: '#/lab/paxos/9001', sign: '.ballot-foot' },
+  'ballots below the network': {
+    at: '#/lab/paxos/9001?picture=network&panel=ledger',
+    sign: '.ledger .ballot-foot',
     within: '.figure-panels',
   },
   'traitor menu': {
