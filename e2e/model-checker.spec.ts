@@ -65,7 +65,10 @@ test('finds and plays a counterexample for a disabled rule @ci', async ({ open: 
   await page.keyboard.press('End');
   const choices = (side: string) =>
     page.getByRole('region', { name: `Paxos, ${side}`, exact: true }).locator('.ballot-foot[data-outcome]');
-  await expect(choices('left').last()).toContainText('also chosen');
+  await expect(choices('left').filter({ hasText: 'also chosen' })).toHaveAttribute(
+    'data-outcome',
+    'violation',
+  );
   await expect(choices('right').first()).toHaveAttribute('data-outcome', 'chosen');
   await expect(choices('right').and(page.locator('[data-outcome=violation]'))).toHaveCount(0);
   await expect(page.locator('.lesson-warning')).toHaveCount(0);
