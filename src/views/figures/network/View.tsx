@@ -19,7 +19,7 @@ import { networkFigure } from './flight-shape.ts';
 import { Background } from './Background.tsx';
 import { ClientsApart } from './clients-apart.ts';
 import { type RowOfNodes, networkLayout, ringKind } from './layout.ts';
-import { NetworkNode } from './NetworkNode.tsx';
+import { NetworkNodes } from './NetworkNodes.tsx';
 import { networkDisplay } from './display.ts';
 import '../../shared/node/network.css';
 import { sendingOf } from '../../../simulator/timeline/messages.ts';
@@ -232,27 +232,14 @@ export function NetworkView(props: NetworkProps): ReactElement {
           />
           <FigureStrokes {...{ root, world, onPartition }} figure={layout} onPress={pressGround} />
           <Members display={members} keyPlace={moves.members} layout={layout} />
-          {display.nodeShapes.map((nodeShape) => (
-            <NetworkNode
-              key={nodeShape.id}
-              // The author's note says what the node would.
-              nodeShape={
-                annotations.notes.some(({ node }) => node === nodeShape.id)
-                  ? { ...nodeShape, thought: '' }
-                  : nodeShape
-              }
-              tag={marks.tags?.[nodeShape.id]}
-              playhead={playhead}
-              selected={selection?.kind === 'node' && selection.id === nodeShape.id}
-              marked={marks.nodes.has(nodeShape.id)}
-              isInvited={marks.invited?.nodes.includes(nodeShape.id) ?? false}
-              isChanged={reached?.changed.includes(nodeShape.id) ?? false}
-              pickable={pickable?.nodes.includes(nodeShape.id) ?? false}
-              tabStop={nodeShape.id === stop}
-              onPress={press}
-              onNavigate={walk}
-            />
-          ))}
+          <NetworkNodes
+            // The author's note says what the node would.
+            shapes={display.nodeShapes.map((shape) =>
+              annotations.notes.some(({ node }) => node === shape.id) ? { ...shape, thought: '' } : shape,
+            )}
+            changed={reached?.changed}
+            {...{ playhead, selection, pickable, stop, press, walk }}
+          />
           {held && <Holdings display={held} playhead={playhead} Seals={seals?.Seals} />}
           <OverlayLabels loops={display.loops} {...{ gathered, moves, layout }} onHeal={heal} />
           {!resting && (

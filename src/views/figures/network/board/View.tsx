@@ -12,7 +12,7 @@ import type { RowFrame } from '../../../shared/logs/frame.ts';
 import { NoteColumn } from '../../../shared/logs/NoteColumn.tsx';
 import { usePausedTime } from '../../../shared/motion/motion.ts';
 import { useMarks } from '../../../shared/subject/marks.ts';
-import { NetworkNode } from '../NetworkNode.tsx';
+import { NetworkNodes } from '../NetworkNodes.tsx';
 import { type BoardDisplay, boardDisplay } from './display.ts';
 import { Faults } from './Faults.tsx';
 import type { BoardLayout } from './layout.ts';
@@ -93,21 +93,7 @@ function Picture(props: PictureProps): ReactElement {
     <>
       <Ballots display={ballots} isPlaying={props.isPlaying} />
       <Faults {...props} />
-      {nodes.map((nodeShape) => (
-        <NetworkNode
-          key={nodeShape.id}
-          {...{ nodeShape, playhead }}
-          tag={marks.tags?.[nodeShape.id]}
-          selected={selection?.kind === 'node' && selection.id === nodeShape.id}
-          marked={marks.nodes.has(nodeShape.id)}
-          isInvited={marks.invited?.nodes.includes(nodeShape.id) ?? false}
-          isChanged={false}
-          pickable={pickable?.nodes.includes(nodeShape.id) ?? false}
-          tabStop={nodeShape.id === stop}
-          onPress={press}
-          onNavigate={walk}
-        />
-      ))}
+      <NetworkNodes shapes={nodes} {...{ playhead, selection, pickable, stop, press, walk }} />
       <Captions
         kind={nodeOf(props.moment.world, layout.ring[0]!).kind}
         tagged={nodes.flatMap(({ id, fault, tag }) => ((fault ?? marks.tags?.[id] ?? tag) ? id : []))}

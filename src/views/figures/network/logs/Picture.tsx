@@ -7,9 +7,8 @@ import { keyOf } from '../../../shared/logs/key.ts';
 import { Counts, Indexes, Key, Region } from '../../../shared/logs/Margins.tsx';
 import { NoteColumn } from '../../../shared/logs/NoteColumn.tsx';
 import { LogRow } from '../../../shared/logs/Row.tsx';
-import { useMarks } from '../../../shared/subject/marks.ts';
 import { useEntryFocus } from '../../../shared/value/useEntryFocus.ts';
-import { NetworkNode } from '../NetworkNode.tsx';
+import { NetworkNodes } from '../NetworkNodes.tsx';
 import { arcFigure } from './arcs.ts';
 import type { LogsDisplay } from './display.ts';
 import { Traffic } from './Traffic.tsx';
@@ -32,7 +31,6 @@ interface PictureProps extends NetworkProps {
 export function Picture(props: PictureProps): ReactElement {
   const { root, display, moment, viewModel, playhead, selection, pickable, isPlaying, isPlain } = props;
   const { layout, columns, nodes, rows, reading, captions } = display;
-  const marks = useMarks();
   const figure = useMemo(() => arcFigure(layout, viewModel, !isPlain), [layout, viewModel, isPlain]);
   const { stop, press, walk, ...ofMessages } = useNetworkInput(
     root,
@@ -65,21 +63,7 @@ export function Picture(props: PictureProps): ReactElement {
         floor={Math.min(...[...reading.logs.values()].map(({ first }) => first))}
         onUnfold={unfold}
       />
-      {inOrder(nodes).map((nodeShape) => (
-        <NetworkNode
-          key={nodeShape.id}
-          {...{ nodeShape, playhead }}
-          tag={marks.tags?.[nodeShape.id]}
-          selected={selection?.kind === 'node' && selection.id === nodeShape.id}
-          marked={marks.nodes.has(nodeShape.id)}
-          isInvited={marks.invited?.nodes.includes(nodeShape.id) ?? false}
-          isChanged={false}
-          pickable={pickable?.nodes.includes(nodeShape.id) ?? false}
-          tabStop={nodeShape.id === stop}
-          onPress={press}
-          onNavigate={walk}
-        />
-      ))}
+      <NetworkNodes shapes={inOrder(nodes)} {...{ playhead, selection, pickable, stop, press, walk }} />
       {captions.map(({ text, x, y }) => (
         <span key={y} className="log-caption" style={{ left: x, top: y }} aria-hidden="true">
           {text}
