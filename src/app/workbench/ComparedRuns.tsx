@@ -20,6 +20,7 @@ import { type Marks, MarksContext, useMarks } from '../../views/shared/subject/m
 import { runMarks } from '../../views/shared/subject/run-marks.ts';
 import { FigureDescription } from './FigureDescription.tsx';
 import type { FigureContent } from './figure-view.ts';
+import { HealInBar } from './heal-in-bar.ts';
 import { MainPicture, type MainPictureProps } from './MainPicture.tsx';
 import { useEvidence } from './shown-explanation.ts';
 import { useStableCallback } from '../../views/shared/drawing/memo.ts';
@@ -95,6 +96,8 @@ function OneRun({ run, isHidden, onShow, ...picture }: OneRunProps): ReactElemen
   const { hidesHints = false } = figureMarks.origin?.marks ?? figureMarks;
   const isShown = useStore(leader.store, ({ runs }) => runs[0]!.branch === run.branch);
   const isOff = useStore(leader.store, isOffScript);
+  // A run's own cuts are what it supposes, and at half width the button would cover its messages.
+  const omitsHeal = use(HealInBar) || !(isShown && isOff);
   /** The reader has touched this run at the moment that it shows, which need not be its end. */
   const takeOver = (from: Player, ...actions: readonly Action[]): void => {
     const { t, tracks } = from.position();
@@ -140,7 +143,9 @@ function OneRun({ run, isHidden, onShow, ...picture }: OneRunProps): ReactElemen
       <p className="compared-title">{isShown && isOff ? 'Your what-if' : run.title}</p>
       <div className="compared-picture" inert={!onShow}>
         <MarksContext value={marks}>
-          <MainPicture {...picture} {...(!isShown && following)} excerpt={lanes} of={run.title} />
+          <HealInBar value={omitsHeal}>
+            <MainPicture {...picture} {...(!isShown && following)} excerpt={lanes} of={run.title} />
+          </HealInBar>
         </MarksContext>
       </div>
       <MarksContext value={marks}>

@@ -67,3 +67,15 @@ it.each([
   await click(node(id), /^More ›/);
   expect(text('.menu-lies')).toContain('none (follows the protocol)');
 });
+
+it('offers no Heal for the partition that two compared runs suppose', async () => {
+  await openPage('#/lesson/quorums-cap/theorem?stop=two-runs');
+  expect(all('.compared-run [data-node=S1]')).toHaveLength(2);
+  expect(texts('.compared-run button').filter((name) => name.startsWith('Heal'))).toEqual([]);
+});
+
+it('leaves an earlier quorum out of a stop that only points at entries', async () => {
+  await openPage('#/lesson/paxos-multi/raft?stop=algorithm');
+  expect(text('.figure-main')).toContain('slot 6 is next');
+  expect(text('.figure-main')).not.toContain('2 of 3 accepted');
+});

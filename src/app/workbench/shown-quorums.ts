@@ -8,7 +8,10 @@ const NONE: readonly Quorum[] = [];
 /** A subject's own quorums replace those that the run has `formed`. While the reader has a move to make, only its target is marked. */
 export function shownQuorums(marks: Marks, index: number, formed: readonly Quorum[]): readonly Quorum[] {
   const { subject } = marks;
-  return subject?.at === index && (subject.quorums.length > 0 || isReticent(marks) || marks.hidesQuorums)
+  // A stop that plays nothing and points elsewhere is not about the quorum that an earlier one formed.
+  const isLeftOver = marks.stop?.from === index && subject?.entries.some(({ label }) => label);
+  return subject?.at === index &&
+    (subject.quorums.length > 0 || isLeftOver || isReticent(marks) || marks.hidesQuorums)
     ? subject.quorums.map(({ members, label = 'quorum', isPartial, isCommitted }, i) => ({
         members,
         says: label,

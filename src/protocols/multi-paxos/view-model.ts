@@ -256,6 +256,7 @@ function progressOf({ id, state }: Server, world: World): QuorumProgress {
 
 export const viewModel = {
   isAboutLogs: true,
+  names: { ClientRequest: 'Request', ClientReply: 'Reply' },
   nodeDisplay: (node, world) =>
     isServer(node) ? serverDisplay(node, world) : clientDisplay(node.state as ClientState),
   messageDisplay,

@@ -90,7 +90,10 @@ function participantDisplay(node: Participant, world: World): NodeDisplay {
     role: up ? 'participant' : 'crashed',
     mark: up && isInDoubt(state) ? 'question' : 'none',
     ...withHue(hue),
-    card: [voteLine(state), { text: statusOf(node, world), strong: true }],
+    card: [
+      voteLine(state),
+      { text: statusOf(node, world), strong: true, ...(state.decision && { short: state.decision }) },
+    ],
     ...(up && isInDoubt(state) && { badge: state.isAskingPeers ? 'needs decision' : 'prepared' }),
     ...timerDisplay(node, world),
   };

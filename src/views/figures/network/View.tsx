@@ -147,12 +147,14 @@ export function NetworkView(props: NetworkProps): ReactElement {
   );
   const annotations = useMemo(() => {
     if (!layout || !display) return undefined;
-    const drawn = annotationsOf(
-      marks,
-      moment.index,
-      display.flights,
-      networkFigure(viewModel, layout, display.partitionLines),
-    );
+    const drawn = annotationsOf(marks, moment.index, display.flights, {
+      ...networkFigure(viewModel, layout, display.partitionLines),
+      isBroken: ({ from, to }) =>
+        display.links.some(
+          (link) =>
+            link.state.startsWith('cut') && [from, to].every((id) => id === link.from || id === link.to),
+        ),
+    });
     return held && !hasLogsPanel ? { ...drawn, notes: [...drawn.notes, ...held.notes] } : drawn;
   }, [marks, moment.index, viewModel, layout, display, held, hasLogsPanel]);
   const gathered = useMemo(() => {

@@ -25,6 +25,7 @@ export function networkFigure(
     room,
     allToAllRoom: Math.min(room, (1.15 * Math.sqrt(width * height)) / (ring.length - 1) ** 2),
     hasSeals: layout.sealRows !== undefined,
+    allowsDots: true,
     titleRoom: width / 3,
     centerOf: (node) => places.get(node)?.at,
     linkOf: ({ from, to }) =>

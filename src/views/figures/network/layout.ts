@@ -218,6 +218,15 @@ const cardOn = ({ at, radius }: NodePlace, figure: number): Size => ({
   height: Math.max(68, Math.min(radius * 2, 86)),
 });
 
+/** The room between a card and the figure's edge, which its highlight takes. */
+const CARD_MARGIN = 9;
+
+function asCard(place: NodePlace, figure: number): NodePlace {
+  const card = cardOn(place, figure);
+  const inset = card.width / 2 + CARD_MARGIN;
+  return { ...place, card, at: { ...place.at, x: clamp(place.at.x, inset, figure - inset) } };
+}
+
 /** Lays out all nodes in a frame of `width` × `height` px. With `areClientsApart`, two clients get opposite corners. */
 export function networkLayout(
   width: number,
@@ -251,7 +260,7 @@ export function networkLayout(
     // In a narrow figure, the upper client is where the top node's caption would be.
     const place: NodePlace | undefined =
       isApart && narrow && i === 0 ? { ...places[0]!, caption: 'left' } : places[i];
-    if (place) all.set(id, cards.includes(id) ? { ...place, card: cardOn(place, width) } : place);
+    if (place) all.set(id, cards.includes(id) ? asCard(place, width) : place);
   });
   const radius = Math.round(
     clamp(Math.min((places[0]?.radius ?? 30) * 0.78, height / aside.length / 2.4), 22, 44),

@@ -31,7 +31,7 @@ const BREAKING = 102;
 /** Cards narrower than this always abbreviate their lines, px. */
 const SHORT = 60;
 
-/** Shifts nodes left in their column to leave room for thoughts. */
+/** Shifts nodes left in their column to leave room for thoughts and captions. */
 function plateX(i: number, n: number, width: number, hasThoughts: boolean): number {
   const lean = n === 1 || !hasThoughts ? 0.5 : n === 2 ? 0.46 : 0.38;
   return ((i + lean) / n) * width;
@@ -106,12 +106,15 @@ export function rowsLayout(
     const wide = cards
       ? Math.round(clamp(pitch - (pitch < 56 ? 5 : pitch < 84 ? 7 : pitch < 128 ? 9 : 16), 40, 126))
       : tall;
+    // The last node of a wide row needs as much room for its caption as the others have.
+    const leans =
+      !compact && (at === 0 || (!narrow && (pitch - tall) / 2 - 30 < WORDS && pitch - tall - 30 >= WORDS));
     const xs = ids.map((_, i) =>
       cards
         ? width / 2 + (i - (ids.length - 1) / 2) * pitch
         : compact && width < SLIM && at > 0 && at === last && ids.length === 1
           ? width / 5
-          : plateX(i, ids.length, width, at === 0 && !compact),
+          : plateX(i, ids.length, width, leans),
     );
     const rooms = xs.map((x, i) =>
       cards ? 0 : (i === ids.length - 1 ? width - x - tall / 2 : pitch - tall) - 30,

@@ -192,7 +192,10 @@ function MessageTokenView({
       className={names.filter(Boolean).join(' ')}
       style={at ? { left: at.x, top: at.y } : shift && { translate: `${shift.x}px ${shift.y}px` }}
     >
-      <Body {...props} headings={heading ? [...headingsOf(crowd, at, heading).values()] : []} />
+      <Body
+        {...props}
+        headings={heading && !crowd[0]!.isDot ? [...headingsOf(crowd, at, heading).values()] : []}
+      />
     </div>
   );
 }

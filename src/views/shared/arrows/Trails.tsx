@@ -12,7 +12,7 @@ import { Cell } from '../value/Cell.tsx';
 const [HEAD, ARM] = [12, 6];
 
 function TrailLine({
-  trail: { state, path, missed, hue, recedes, isReplaced, isStopped },
+  trail: { state, path, missed, hue, recedes, isReplaced, isStopped, isAtBreak },
 }: {
   readonly trail: ArrowTrail;
 }): ReactElement {
@@ -38,7 +38,9 @@ function TrailLine({
       {head > 0 ? (
         <path className="trail-head" d={arrowhead(at, heading, head)} />
       ) : (
-        state !== 'in flight' && state !== 'absent' && <path className="trail-cross" d={cross(at, ARM)} />
+        state !== 'in flight' &&
+        state !== 'absent' &&
+        !isAtBreak && <path className="trail-cross" d={cross(at, ARM)} />
       )}
     </g>
   );

@@ -9,6 +9,7 @@ import { emptySubject } from '../../../simulator/timeline/subject.ts';
 import { campLayout } from '../../figures/camp/layout.ts';
 import { campFigure } from '../../figures/camp/messenger-shape.ts';
 import { networkFigure } from '../../figures/network/flight-shape.ts';
+import { flightsOf } from '../../figures/network/flights.ts';
 import { networkLayout } from '../../figures/network/layout.ts';
 import { overlayParts } from '../../figures/network/overlay-parts.ts';
 import { networkDisplay } from '../../figures/network/display.ts';
@@ -89,4 +90,41 @@ it.each([
   }));
   expect(labels.map(({ text }) => text)).toEqual(expect.arrayContaining([from, to]));
   expect(labels.filter((label) => mark.some((part) => overlaps(label, part)))).toEqual([]);
+});
+
+function afterWrites(lines: readonly string[]) {
+  const own = startRun(raft, setupOf(raft, { nodes: { server: 5, client: 0 } }));
+  playLines(own, ['elect S1', 'settle', ...lines]);
+  const moment = latest(own);
+  const records = messagesUpTo(own.branch, moment.index);
+  const marksOf = (messages: typeof records) => ({
+    ...NO_MARKS,
+    subject: { ...emptySubject(moment.index), isNamed: true, messages },
+    isLeftOut: () => false,
+  });
+  return { moment, records, marksOf };
+}
+
+it.each([
+  [['write X=1 to S1'], 0],
+  [['write X=1 to S1', 'timeout S5'], 7],
+])('after %j, %i unnamed messages rest as dots, and none vanishes', (lines, dots) => {
+  const { moment, records, marksOf } = afterWrites(lines);
+  const named = records.filter(
+    ({ message, ended }) => !ended && message.from === 'S1' && message.to === 'S2',
+  );
+  const flights = flightsOf(moment.world, FIGURES.network);
+  const { tokens } = annotationsOf(marksOf(named), moment.index, flights, FIGURES.network);
+  expect([tokens.length, tokens.filter(({ isDot }) => isDot).length]).toEqual([flights.length, dots]);
+});
+
+it('draws no cross on the break of a cut link', () => {
+  const { moment, records, marksOf } = afterWrites(['cut S1 -> S2', 'write X=1 to S1', 'settle']);
+  const lost = records.filter(({ message }) => message.lost === 'cut');
+  const atBreak = (isBroken: boolean) =>
+    annotationsOf(marksOf(lost), moment.index, [], {
+      ...FIGURES.network,
+      isBroken: () => isBroken,
+    }).trails.some(({ isAtBreak }) => isAtBreak);
+  expect([atBreak(true), atBreak(false)]).toEqual([true, false]);
 });

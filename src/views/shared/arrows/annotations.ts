@@ -8,7 +8,7 @@ import type { Point } from '../drawing/geometry.ts';
 import type { Marks } from '../subject/marks.ts';
 import { lengthOf, offsetPath, subpath } from '../drawing/path.ts';
 import { nodeLabel, relabeled } from '../subject/subject-labels.ts';
-import { type TokenShape, FEW, LANE } from './token-shape.ts';
+import { type TokenShape, FEW, groupsOf, LANE } from './token-shape.ts';
 import { needsName, titleWidth, waveName, withNames } from './waves.ts';
 import { inWords, type Wording } from './wording.ts';
 
@@ -22,6 +22,8 @@ export interface ArrowTrail {
   readonly isReplaced: boolean;
   /** The arrow ends short of its receiver. */
   readonly isStopped?: boolean;
+  /** It ends at the mark of a cut link, which takes the place of its cross. */
+  readonly isAtBreak?: boolean;
   /** The rest of the way of a lost message, unless it is replaced. */
   readonly missed: readonly Point[];
   readonly hue: Hue;
@@ -55,6 +57,10 @@ export interface AnnotatedFigure {
   readonly hasOwnLanes?: boolean;
   /** The fraction of that link at which the message is lost, if it is. `time` is that of the loss. */
   readonly lossOf: (message: Message, link: readonly Point[], time?: number) => number;
+  /** A crowd of unnamed messages may rest as dots. */
+  readonly allowsDots?: boolean;
+  /** Whether the message's link is drawn with a break. */
+  readonly isBroken?: (message: Message) => boolean;
   readonly labelsOf: (display: MessageDisplay) => readonly Wording[];
   /** How wide a name above a token may be, in px. Without it, there are none. */
   readonly titleRoom?: number;
@@ -70,6 +76,32 @@ const ENDINGS = {
 const SHORT_OF_NODE = 10;
 /** A replaced message keeps this many px further aside for its cross, and ends at this fraction of its link, which leaves the rest to the later one's label. */
 const REPLACED = { aside: 4, end: 0.46 };
+
+/** With more messages than this, a picture at rest draws those that it is not about as dots. */
+const MOST_AT_REST = 4;
+const DOT = {
+  wording: { text: '' },
+  name: '',
+  title: undefined,
+  isOptional: true,
+  isFaint: true,
+  isDot: true,
+};
+
+/** The requests in flight that would bury the named ones. One broadcast reads as one thing, and so do the messages on a named link. */
+function surplusOf(tokens: readonly TokenShape[], named: readonly Message[]): readonly TokenShape[] {
+  const others = tokens.filter(
+    (token) =>
+      token.shape === 'request' &&
+      !token.isInvited &&
+      !token.wording.isSeal &&
+      !named.some(({ from, to }) => from === token.from && to === token.to),
+  );
+  const broadcasts = groupsOf(others, ({ from, label, wording }) => [from, label, inWords(wording)].join());
+  return named.length > 0 && named.length + others.length > MOST_AT_REST && broadcasts.length > 1
+    ? others
+    : [];
+}
 
 /** `now` is the index of the moment shown. */
 export function annotationsOf(
@@ -124,6 +156,7 @@ export function annotationsOf(
     return [
       {
         ...{ id, state, labels, remark, isReplaced, isStopped },
+        ...(message.lost === 'cut' && figure.isBroken?.(message) && { isAtBreak: true }),
         title: needsName(name, labels[0]!) && fits(name) ? name : undefined,
         path: subpath(lane, 0, Math.max(1, reach)),
         missed: state === 'lost' && !isReplaced ? subpath(lane, reach, whole) : [],
@@ -137,10 +170,15 @@ export function annotationsOf(
   const isUnnamed = !subject.isNamed && now === marks.stop?.to;
   // A few entries on their way are still part of the story.
   const hasRoom = tokens.length <= FEW && !marks.hidesHints;
+  const surplus = surplusOf(
+    tokens,
+    subject.messages.map(({ message }) => message),
+  );
   const weighed = tokens.map((token): TokenShape => {
     if (token.isInvited || subject.messages.some(({ message }) => message.id === token.id && isSelective))
       return token;
     if (!isSelective) return isUnnamed ? { ...token, isOptional: true } : token;
+    if (figure.allowsDots && isLeftOut && surplus.includes(token)) return { ...token, ...DOT };
     if (hasRoom && token.wording.cells?.[0]!.corner) return token;
     return isLeftOut ? { ...token, isOptional: true, isFaint: true } : { ...token, isIrrelevant: true };
   });

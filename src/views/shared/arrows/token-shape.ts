@@ -30,6 +30,8 @@ export interface TokenShape {
   readonly isIrrelevant?: boolean;
   /** The picture is about other messages, but a later stop is about this one. */
   readonly isFaint?: boolean;
+  /** It is one of many faint tokens, and rests without its words or an arrowhead. */
+  readonly isDot?: boolean;
   /** A stop that rests leaves it out if its link has no room. */
   readonly isOptional?: boolean;
   /** The reader is invited to act on it. */

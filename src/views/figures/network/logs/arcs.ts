@@ -75,6 +75,7 @@ export function arcFigure(layout: LogsLayout, viewModel: ViewModel, hasNames: bo
   return {
     ...{ viewModel, room, pathOf },
     allToAllRoom: Math.min(room, (2 * column) / (ring.length - 1) ** 2),
+    allowsDots: true,
     titleRoom: hasNames ? widths.arcs[1] : 0,
     centerOf: (node) => places.get(node)?.at,
     linkOf: ({ from, to }) =>

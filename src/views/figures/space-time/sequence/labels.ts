@@ -102,9 +102,17 @@ export function labelsOf(display: SequenceDisplay, only?: SequenceArrow): readon
     if (note === undefined) continue;
     const size = fitted(note);
     const stretch = [Math.max(0, area.width - 2 * size.width), area.width].map((x) => ({ x, y }));
+    const outward = y <= frame.ys[0]! ? -1 : 1;
     add(
       ...noteAfterEvents(display, lifeline),
       onPaths([{ id, path: stretch, ...size }], bold.map(pathOf), area),
+      // A full lifeline still has room just outside it.
+      {
+        candidates: [
+          { id, ...size, x: area.width - size.width / 2, y: y + (outward * (size.height + MARK)) / 2 },
+        ],
+        reach: size.width,
+      },
     );
   }
   for (const group of only ? [[only]] : gap >= lineHeight + 2 ? choose(arrows, isNamed) : []) {
