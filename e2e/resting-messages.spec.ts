@@ -148,7 +148,8 @@ test('among many messages, a token shows its label on hover and opens its menu',
   await openLesson(page, 'pbft-three-phases/same?stop=every-node');
   await page.locator('.figure-bar').getByText('Network', { exact: true }).click();
   await expect(page.locator('.flight-resting')).toHaveCount(9);
-  await expect(page.locator('.flight-face', { hasText: /^X=1$/ })).toHaveCount(9);
+  for (const sender of ['S2', 'S3', 'S4'])
+    await expect(page.locator('.flight-seal .flight-face', { hasText: sender })).toHaveCount(3);
   await expect(page.locator('.flight-title')).toHaveText('PREPARE');
   for (const token of await page.locator('.network [data-message]').all()) {
     await token.hover();
