@@ -47,12 +47,32 @@ for (const picture of ['Network', 'Sequence'])
         }
     });
 
-test('on a phone, each message waits above its receiver with its name and its sender', async ({ page }) => {
+test('on a phone, each message waits in its acceptor’s row with its name and its sender', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await arrive(page, '#/puzzles/fox-and-owls');
+  await expect(page.locator('.board-address')).toHaveText(Array.from({ length: 5 }, () => 'P1'));
   for (const to of ['A1', 'A2', 'A3', 'A4', 'A5']) {
     const message = messages(page).and(page.getByRole('button', { name: new RegExp(`^P1 to ${to}`) }));
-    await expect(message).toHaveText(/Prepare 4.*P1/);
+    await expect(message).toHaveText('Prepare 4');
+    const token = (await message.boundingBox())!;
+    const node = (await page.locator(`.network [data-node=${to}]`).boundingBox())!;
+    expect(Math.abs(token.y + token.height / 2 - node.y - node.height / 2)).toBeLessThan(node.height / 2);
+    expect(Math.min(token.width, token.height)).toBeGreaterThanOrEqual(32);
+  }
+});
+
+test('on a phone’s network, each message waits above its receiver with its name and its sender', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await arrive(page, '#/lab/paxos?o=acceptor:5&picture=network');
+  await page.getByRole('switch', { name: 'By hand' }).press('Space');
+  await page.getByRole('button', { name: 'Propose cat: P1' }).click();
+  for (const to of ['A1', 'A2', 'A3', 'A4', 'A5']) {
+    const message = messages(page).and(page.getByRole('button', { name: new RegExp(`^P1 to ${to}`) }));
+    await expect(message).toHaveText(/Prepare 1.*P1/);
     const token = (await message.boundingBox())!;
     const card = (await page.locator(`.network [data-node=${to}]`).boundingBox())!;
     expect(Math.abs(token.x + token.width / 2 - card.x - card.width / 2)).toBeLessThan(4);
