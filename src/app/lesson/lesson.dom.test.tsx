@@ -96,6 +96,7 @@ describe('the lesson page', () => {
     expect(all('[role=checkbox][aria-checked=true]')).toEqual([option('S2')]);
     await next();
     expect(all('.option-missed button')).toEqual([option('S3')]);
+    expect(text('.question h2')).not.toContain('select');
     expect(hrefOf('Finish')).toBe('#/end/sample');
   });
 

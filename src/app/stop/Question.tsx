@@ -10,11 +10,14 @@ import type { StopQuestion } from '../../playback/player/stop-view.ts';
 import { Feedback } from './Feedback.tsx';
 import { OptionRunButton } from './OptionRunButton.tsx';
 
-function headingOf(question: Prediction): string {
-  if (isPoll(question)) return takesMany(question) ? 'Poll: select all that apply' : 'Poll';
-  const kind = isReasoned(question) ? 'Reason' : question.look ? 'Read the figure' : questionLabel(question);
-  if (takesMany(question)) return `${kind}: select all that apply`;
-  return question.pick === 'node' ? `${kind}: select a node` : kind;
+function kindOf(question: Prediction): string {
+  if (isPoll(question)) return 'Poll';
+  return isReasoned(question) ? 'Reason' : question.look ? 'Read the figure' : questionLabel(question);
+}
+
+function instructionFor(question: Prediction): string | undefined {
+  if (takesMany(question)) return ': select all that apply';
+  return question.pick === 'node' && !isPoll(question) ? ': select a node' : undefined;
 }
 
 /** The explanation of the correct answer, with its source. */
@@ -47,6 +50,7 @@ export function Question({
   const picked = useStore(lessonPlayer.store).picks[key] ?? [];
   const isAnswered = state === 'answered';
   const poll = isPoll(prediction);
+  const instruction = isAnswered ? undefined : instructionFor(prediction);
   const list = { ...optionListOf(prediction, isAnswered), picked };
   // These have neither a verdict nor a run to offer, and the explanation needs their room.
   const irrelevant = optionStates(list).flatMap(({ index, verdict }) =>
@@ -81,7 +85,8 @@ export function Question({
       aria-label={questionLabel(prediction)}
     >
       <h2 className="label" lang="en">
-        {headingOf(prediction)}
+        <span>{kindOf(prediction)}</span>
+        {instruction && <span>{instruction}</span>}
       </h2>
       {irrelevant.length > 0 && (
         <button
