@@ -37,14 +37,18 @@ function plateX(i: number, n: number, width: number, hasThoughts: boolean): numb
   return ((i + lean) / n) * width;
 }
 
-/** The width that a node needs in a row of discs, in px. */
-const DISC_PITCH = 64;
+/** The width that a node needs in a row of discs, and the least that will do, in px. */
+const [DISC_PITCH, TIGHT_PITCH] = [64, 48];
+/** Below this height in px, three rows leave no room for a message. */
+const FLAT = 190;
 
 /** Moves the nodes below the cards into the row above them, if they fit, which leaves the height to the messages. */
-function folded(rows: readonly RowOfNodes[], width: number): readonly RowOfNodes[] {
+function folded(rows: readonly RowOfNodes[], width: number, height: number): readonly RowOfNodes[] {
   if (rows.length !== 3 || rows.some(({ cards }, i) => cards !== (i === 1))) return rows;
   const ids = [...rows[0]!.ids, ...rows[2]!.ids];
-  return ids.length * DISC_PITCH <= width ? [{ ids, cards: false }, rows[1]!] : rows;
+  const fits =
+    height < FLAT ? ids.length * TIGHT_PITCH <= width : width > height && ids.length * DISC_PITCH <= width;
+  return fits ? [{ ids, cards: false }, rows[1]!] : rows;
 }
 
 /** Lays nodes out in rows in a frame of `width` × `height` px. */
@@ -54,7 +58,7 @@ export function rowsLayout(
   wanted: readonly RowOfNodes[],
   compact: boolean,
 ): NetworkLayout {
-  const rows = compact && width > height ? folded(wanted, width) : wanted;
+  const rows = compact ? folded(wanted, width, height) : wanted;
   const narrow = width < NARROW;
   const radius = Math.round(clamp(Math.min(height * 0.09, width / (narrow ? 15 : 11)), 21, 44));
   const pitchOf = (count: number) => Math.min((width - (narrow ? 12 : 24)) / count, MAX_PITCH);
