@@ -34,12 +34,14 @@ interface Props extends Notes {
   readonly layout: RowFrame;
   /** The notes that stand below the rows instead. A quorum among them keeps its lines. */
   readonly below: readonly RowNote[];
+  /** Where those begin, if not right below the rows. */
+  readonly belowTop?: number;
   /** Where the logs end. */
   readonly left: number;
   readonly fontSize: number;
 }
 
-function NotesView({ layout, rails, notes, below, left, fontSize }: Props): ReactElement {
+function NotesView({ layout, rails, notes, below, belowTop, left, fontSize }: Props): ReactElement {
   const { heights, ring, width } = layout;
   const levelOf = (id: NodeId): number => {
     const row = heights.rows[ring.indexOf(id)]!;
@@ -81,7 +83,7 @@ function NotesView({ layout, rails, notes, below, left, fontSize }: Props): Reac
           ),
       )}
       {below.length > 0 && (
-        <div className="log-footer" style={{ top: layout.height }}>
+        <div className="log-footer" style={{ top: belowTop ?? layout.height }}>
           {below.map((note, i) => (
             <p key={i} className="log-note" data-tone={note.tone}>
               <NoteText note={note} prefix={prefixOf(note)} />

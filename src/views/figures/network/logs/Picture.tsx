@@ -89,6 +89,7 @@ export function Picture(props: PictureProps): ReactElement {
         rails={display.rails}
         notes={display.notes}
         below={display.below}
+        belowTop={display.belowTop}
         left={display.right}
         fontSize={display.fontSize}
       />

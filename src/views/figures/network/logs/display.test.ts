@@ -127,6 +127,13 @@ describe('the count of copies', () => {
     expect(countsIn(after(writes(1, 2)).show())).toEqual([[2, '5 committed']]);
   });
 
+  it('stands above the notes that have no room beside their rows', () => {
+    const quorums = [{ members: ['S1', 'S2'], says: 'S1 leads term 1', decides: true }];
+    const display = after(writes(1, 1), 3).show({ width: 358, height: 380 }, { quorums });
+    expect([display.counts.length, display.below.length]).toEqual([1, 1]);
+    expect(display.countsTop + COUNT_LINE).toBeLessThanOrEqual(display.belowTop);
+  });
+
   it('counts each of two entries at one index', () => {
     const display = after([...split, 'elect S3', ...writes(1, 1, 'S3')]).show();
     expect(countsIn(display)).toEqual([[1, '2', '3 committed']]);

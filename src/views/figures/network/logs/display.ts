@@ -64,6 +64,7 @@ export interface LogsDisplay extends Notes {
   readonly countsTop: number;
   /** The notes that have no room beside their rows, and those of the clients. */
   readonly below: readonly RowNote[];
+  readonly belowTop: number;
   /** What stands below each client. */
   readonly captions: readonly (Footprint & { readonly text: string })[];
   /** Where the logs end, and where the key's line begins. */
@@ -202,6 +203,7 @@ export function logsDisplay(request: LogsRequest): LogsDisplay {
     region: regionOf(rows, layout),
     counts: isCounted ? countsOf(reading, layout.ring, columns, viewModel.firstEpoch) : [],
     countsTop: foot,
+    belowTop: layout.height + countLine,
     keyTop: !hasKey ? Infinity : footer > 0 ? height : Math.min(height, foot + countLine),
   };
 }
