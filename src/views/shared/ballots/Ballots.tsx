@@ -103,6 +103,8 @@ function AdoptionsView({ adoptions }: Pick<BallotsDisplay, 'adoptions'>): ReactE
 
 const Adoptions = memoByShape(AdoptionsView, 'adoptions');
 
+const centeredAt = (x: number): CSSProperties => ({ '--middle': `${x}px` }) as CSSProperties;
+
 interface Props {
   readonly display: BallotsDisplay;
   /** Columns and promises glide to their new places. */
@@ -117,6 +119,7 @@ export function Ballots({ display, isPlaying }: Props): ReactElement {
     '--proposal': `${proposalLevel(frame)}px`,
     '--bottom': `${bottom}px`,
     '--start': `${frame.start}px`,
+    '--right': `${frame.right + 3}px`,
     '--bar': `${barHeight}px`,
   } as CSSProperties;
   return (
@@ -134,7 +137,7 @@ export function Ballots({ display, isPlaying }: Props): ReactElement {
         <Column key={column.key} column={column} />
       ))}
       {feet.map(({ key, text, x, outcome }) => (
-        <p key={key} className="ballot-foot" data-outcome={outcome} style={{ left: x }}>
+        <p key={key} className="ballot-foot" data-outcome={outcome} style={centeredAt(x)}>
           {text}
         </p>
       ))}
@@ -150,7 +153,7 @@ export function Ballots({ display, isPlaying }: Props): ReactElement {
           {outlines.map((outline) => (
             <i key={outline.top} style={{ ...outline, left, width }} />
           ))}
-          <p style={{ left: labelAt }}>{label}</p>
+          <p style={centeredAt(labelAt)}>{label}</p>
         </div>
       ))}
       <Adoptions adoptions={adoptions} />
