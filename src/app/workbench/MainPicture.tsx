@@ -96,6 +96,7 @@ export function MainPicture({
     ...{ moment, facts, viewModel, selection, quorums, pickable, viewpoint, isPresented, hasLogsPanel },
     branch: runs[current]!.branch,
     playhead: player.head,
+    isFreePlay,
     isManual: mode === 'manual' && !showsEvidence,
     isTask: may !== undefined,
     onSelect: select,
@@ -109,7 +110,6 @@ export function MainPicture({
       <Enlarged>
         <LogsFigure
           {...shared}
-          isFreePlay={isFreePlay}
           beside={other && { world: beside, viewModel: other.protocol.viewModel }}
           hidesPointers={hidesPointers}
         />
@@ -126,7 +126,7 @@ export function MainPicture({
     player.protocol.lessonScenery === 'valley' && moment.world.nodes.length === 2 ? (
       <ValleyView {...shared} />
     ) : viewModel.scenery ? (
-      <NetworkFigure {...shared} isFreePlay={isFreePlay} />
+      <NetworkFigure {...shared} />
     ) : (
       <Enlarged>
         <NetworkFigure {...shared} />

@@ -31,8 +31,6 @@ export interface CampViewProps extends NetworkProps {
   readonly viewpoint?: NodeId | undefined;
   /** Uses the projector's layout. */
   readonly isPresented?: boolean | undefined;
-  /** No lesson says what the picture is about, so every order and relay stays as an arrow. */
-  readonly isFreePlay?: boolean | undefined;
 }
 
 /** The position of the count of undrawn messengers. */

@@ -66,7 +66,7 @@ const LABEL_HEIGHT = 20;
 /** Fills its container. */
 export function NetworkView(props: NetworkProps): ReactElement {
   const { moment, viewModel, playhead, selection, quorums, onSelect, onAct, onPartition, pickable } = props;
-  const { branch, facts, hasLogsPanel, isTask } = props;
+  const { branch, facts, hasLogsPanel, isTask, isFreePlay } = props;
   const marks = useMarks();
   const { world } = moment;
   const { cluster } = world.setup;
@@ -99,11 +99,12 @@ export function NetworkView(props: NetworkProps): ReactElement {
   const layout = useMemo(() => {
     if (!size || size.width <= 0 || size.height <= strip) return undefined;
     const withLogs = hasLogs && layLogs(size.width, size.height - strip, cluster, compact, areClientsApart);
-    if (withLogs) return withLogs;
+    if (withLogs)
+      return isFreePlay && withLogs.sealRows ? { ...withLogs, isTornBehindSeals: true } : withLogs;
     return rows === undefined
       ? layRing(size.width, size.height - strip, cluster, cards.split(' '), areClientsApart)
       : rowsLayout(size.width, size.height - strip, JSON.parse(rows) as readonly RowOfNodes[], compact);
-  }, [size, strip, cluster, compact, rows, cards, layRing, areClientsApart, hasLogs, layLogs]);
+  }, [size, strip, cluster, compact, rows, cards, layRing, areClientsApart, hasLogs, layLogs, isFreePlay]);
   const fonts = useFontSizes(root);
   const lazyModel = useLoaded(viewModel.lazy?.load);
   const members = useMemo(

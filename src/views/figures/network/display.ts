@@ -104,9 +104,8 @@ function partitionLinesOf(
   const choices = [...(isMisleading ? [] : [across]), islands].map((parts) => [...parts, ...alone]);
   const fitting = (room: NetworkLayout): readonly PartitionLine[] | undefined =>
     choices.find((lines) => !lines.some((line) => lacksRoom(line, room, labels)));
-  // A row of seals is wide, and a line that passes behind it is plainer than a broken mark on every link.
   const partitionLines =
-    fitting(layout) ?? (layout.sealRows ? fitting(withNodesOnly(layout)) : undefined) ?? [];
+    fitting(layout) ?? (layout.isTornBehindSeals ? fitting(withNodesOnly(layout)) : undefined) ?? [];
   drawn.set(layout, { key, partitionLines });
   return partitionLines;
 }

@@ -84,6 +84,8 @@ export interface NetworkLayout {
   readonly cellSize?: number;
   /** How many certificates fit below a log. Without it, there is no room for seals. */
   readonly sealRows?: number;
+  /** A partition's line may pass behind the seals, which is plainer than a broken mark on every link. A lesson needs them readable. */
+  readonly isTornBehindSeals?: boolean;
 }
 
 /** What the ring must leave free, in px. */

@@ -41,6 +41,8 @@ export interface NetworkProps {
   readonly isManual?: boolean | undefined;
   /** A task counts each action as a move, and has its own controls. */
   readonly isTask?: boolean | undefined;
+  /** No lesson says what the picture is about. */
+  readonly isFreePlay?: boolean | undefined;
   /** Shows fewer labels. */
   readonly compact?: boolean | undefined;
   /** Pressing a node answers a question instead of selecting it. */

@@ -18,7 +18,6 @@ const NARROWEST = 260;
 
 export interface LogsViewProps extends NetworkProps {
   readonly beside?: LogsRequest['beside'];
-  readonly isFreePlay?: LogsRequest['isFreePlay'];
   readonly hidesPointers?: boolean | undefined;
   /** The picture has no notes and names no message. */
   readonly isPlain?: boolean | undefined;
