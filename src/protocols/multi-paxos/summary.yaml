@@ -13,5 +13,5 @@ multi-paxos:
     Heartbeat: The leader announces its ballot and its first unchosen slot.
     Learn: A server requests the chosen values of slots that it lacks.
     Decided: Carries chosen values.
-    ClientRequest: A client submits a command with its request number.
-    ClientReply: A server returns the result, or redirects the client to the leader.
+    Request: A client submits a command with its request number.
+    Reply: A server returns the result, or redirects the client to the leader.
