@@ -24,11 +24,11 @@ const OwnProtocol =
     ? NoExercises
     : fetched(async () => (await import('../features/build/OwnProtocol.tsx')).OwnProtocol);
 const LabPage = fetched(async () => {
-  const [page] = await Promise.all([
+  const [{ LabPage: page }] = await Promise.all([
     import('../app/lab/LabPage.tsx'),
     import('../app/workbench/RunFigure.tsx').then(({ fetchFigureFrame }) => fetchFigureFrame()),
   ]);
-  return page.LabPage;
+  return page;
 });
 const EmbedLab = fetched(async () => (await import('../features/teach/embed/EmbedLab.tsx')).EmbedLab);
 
