@@ -81,7 +81,12 @@ test('both camps show their decisions beside the sentence that compares them', a
   await expect(camps.first().locator('.camp-banner').filter({ hasText: 'RETREAT' })).toHaveCount(3);
   for (const part of [camps.first(), page.locator('.narration')]) await expectInSight(part);
   await page.getByRole('button', { name: /^Right: / }).tap();
-  await expect(camps.last().locator('.camp-decided')).toHaveText(Array<string>(4).fill('ATTACK'));
+  // Seven generals leave room for a decision and its tally only as initials.
+  const loyal = camps.last().locator('.camp-general:has(.camp-decided)');
+  await expect(loyal.locator('.camp-decided')).toHaveText(Array<string>(4).fill('A'));
+  await expect(loyal.locator('.camp-chips')).toHaveText(Array<RegExp>(4).fill(/^4× A\s*2× R$/));
+  for (const general of await loyal.all())
+    await expect(general.getByRole('button')).toHaveAccessibleName(/decid\w+ ATTACK/i);
   for (const part of [camps.last(), page.locator('.narration')]) await expectInSight(part);
   await expect(page.locator('.violation-banner .status-badge')).toHaveAccessibleName(/left.*IC2/);
 });
