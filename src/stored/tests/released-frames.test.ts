@@ -78,11 +78,11 @@ describe.each(EARLIER_RELEASES)(
       }
     }
 
-    // CI takes all lessons since 1.0.0, and every third of the releases before.
+    // CI takes all lessons of the last release, and every sixth of the releases before.
     for (const [i, lesson] of scripts.entries())
       it(
         `in ${lesson.id}`,
-        { tags: release !== EARLIER_RELEASES[0]!.release && i % 3 > 0 ? ['slow'] : [] },
+        { tags: release !== EARLIER_RELEASES[0]!.release && i % 6 > 0 ? ['slow'] : [] },
         () => expectLessonKept(lesson),
       );
 

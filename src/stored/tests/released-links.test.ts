@@ -73,7 +73,7 @@ describe.each(releases.filter((release) => release !== '4cb0802'))('lesson links
     for (const [i, [id, links]] of byLesson(release).entries())
       it(
         `${id}: open the same moment, except for listed corrections, which show a notice`,
-        { tags: i % (source === rewritten ? 6 : release === releases[0] ? 1 : 2) > 0 ? ['slow'] : [] },
+        { tags: i % (source === rewritten ? 12 : release === releases[0] ? 1 : 4) > 0 ? ['slow'] : [] },
         async () => {
           for (const [link, ...seen] of links.filter(([one]) => namesMoment(routeOf(one) as LessonRoute))) {
             const { lessonPlayer, warning } = await openLink(link, source);

@@ -193,9 +193,9 @@ describe.each(EARLIER_RELEASES.filter(({ release }) => WITH_LECTURES.includes(re
     }
 
     for (const [i, lesson] of lessons.entries()) {
-      const tags = i % 16 === 0 || lesson === 'raft-one-leader' ? [] : ['slow'];
-      it(`on the lesson ${lesson}`, { tags }, () => expectLessonKept(lesson));
       const isLast = release === EARLIER_RELEASES[0]!.release;
+      const tags = i === 0 || (isLast && i % 16 === 0) || lesson === 'raft-one-leader' ? [] : ['slow'];
+      it(`on the lesson ${lesson}`, { tags }, () => expectLessonKept(lesson));
       it(
         `on ${lesson}, after questions and a lesson were deleted`,
         { tags: isLast || i === 0 ? tags : ['slow'] },
