@@ -1,7 +1,7 @@
 /** The lectures, slides and exercise code that the released versions stored or exported open in this build. */
 import { expect, type Page } from '@playwright/test';
 import type { ExerciseFixture } from '../tools/release/exercise-code.ts';
-import { fixture, releasesWith } from '../tools/release/fixture-files.ts';
+import { fixture, releasesWith, withTiers } from '../tools/release/fixture-files.ts';
 import { type OwnSlidesFixture, restoreDecks } from '../tools/release/own-slides.ts';
 import type { OriginStorage } from '../tools/release/site.ts';
 import type { TeachingFixture } from '../tools/release/teaching-storage.ts';
@@ -29,8 +29,8 @@ async function importProgress(page: Page, text: string) {
   await expect(page.getByText(/imported/i)).toBeVisible();
 }
 
-for (const release of releasesWith('teaching'))
-  test(`the lectures and practice answers that ${release} stored open`, async ({ upgraded }) => {
+for (const [release, tier] of withTiers(releasesWith('teaching')))
+  test(`the lectures and practice answers that ${release} stored open`, tier, async ({ upgraded }) => {
     const { origin, lectureAddress } = fixture<TeachingFixture>(release, 'teaching');
     const page = await upgraded(origin);
     await page.goto(`./${lectureAddress}`);
@@ -79,8 +79,8 @@ test('a lecture that could be from two releases offers both readings, and lists 
   await expect(itemTitles(page)).toHaveText(['What a promise says']);
 });
 
-for (const release of releasesWith('own-slides'))
-  test.describe(`a lecture of ${release} with a PDF, an image and own questions opens`, () => {
+for (const [release, tier] of withTiers(releasesWith('own-slides')))
+  test.describe(`a lecture of ${release} with a PDF, an image and own questions opens`, tier, () => {
     const slides = fixture<OwnSlidesFixture>(release, 'own-slides');
 
     async function expectWhole(page: Page) {
@@ -122,8 +122,8 @@ for (const release of releasesWith('own-slides'))
     });
   });
 
-for (const release of releasesWith('exercise-code'))
-  test.describe(`exercise code of ${release} opens`, () => {
+for (const [release, tier] of withTiers(releasesWith('exercise-code')))
+  test.describe(`exercise code of ${release} opens`, tier, () => {
     const { origin, link, progressFile } = fixture<ExerciseFixture>(release, 'exercise-code');
     const FIRST_LINE = '// Zoë’s <b>Raft</b>';
 

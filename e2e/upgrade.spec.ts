@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { secondOption, type StorageFixture } from '../tools/release/browser-storage.ts';
-import { releases } from '../tools/release/fixture-files.ts';
+import { releases, withTiers } from '../tools/release/fixture-files.ts';
 import { arrive, mistakesOf, node, placeOf, test } from './helpers.ts';
 
 const stored = (release: string) =>
@@ -28,54 +28,56 @@ const edited = (text: string) => text.replace('protocol: raft', 'protocol:  raft
 const lessonsIn = (file: string) =>
   (JSON.parse(file) as { lessons: { markdown: string }[] }).lessons.map(({ markdown }) => markdown).sort();
 
-for (const release of releases) {
+for (const [release, tier] of withTiers(releases)) {
   const { origin, markdown, presenting } = stored(release);
 
-  test(`the browser storage of ${release} opens, and moves to another device`, async ({
-    browser,
-    baseURL,
-    page,
-  }) => {
-    const old = await browser.newPage({
-      storageState: { cookies: [], origins: [{ ...origin, origin: new URL(baseURL!).origin }] },
-    });
-    await arrive(old, '#/');
-    await expect(old.locator('html')).toHaveAttribute('data-theme', 'night');
-    await expect(old.getByRole('link', { name: /^Continue/ })).toHaveAttribute(
-      'href',
-      '#/lesson/raft-one-leader',
-    );
-    const file = await exported(old);
-    await old.close();
+  test(
+    `the browser storage of ${release} opens, and moves to another device`,
+    tier,
+    async ({ browser, baseURL, page }) => {
+      const old = await browser.newPage({
+        storageState: { cookies: [], origins: [{ ...origin, origin: new URL(baseURL!).origin }] },
+      });
+      await arrive(old, '#/');
+      await expect(old.locator('html')).toHaveAttribute('data-theme', 'night');
+      await expect(old.getByRole('link', { name: /^Continue/ })).toHaveAttribute(
+        'href',
+        '#/lesson/raft-one-leader',
+      );
+      const file = await exported(old);
+      await old.close();
 
-    await arrive(page, '#/');
-    await upload(page, 'progress.json', file);
-    await expect(page.getByText('progress in 1 lesson and 1 lesson of your own')).toBeVisible();
-    // Another text under the same id is added beside the first.
-    await page.reload();
-    await upload(page, 'progress.json', edited(file));
-    await expect(page.getByText('Imported')).toBeVisible();
-    await page.reload();
-    expect(lessonsIn(await exported(page))).toEqual([edited(markdown), markdown]);
-    if (release === '4cb0802') return;
-    await arrive(page, '#/lesson/raft-one-leader');
-    // Since 1.1.0, the saved position includes the move that was awaited.
-    const move = JSON.stringify(origin.localStorage).includes('/split?move=1') ? '?move=1' : '';
-    await expect.poll(() => placeOf(page)).toBe(`#/lesson/raft-one-leader/split${move}`);
-    await arrive(page, '#/end/raft-one-leader');
-    const answers = origin.localStorage.flatMap(({ name, value }) => {
-      if (name === 'parley.answers')
-        return Object.entries(JSON.parse(value) as Record<string, { right: boolean }>);
-      const [, question] = name.split('parley.answers/');
-      return question ? [[question, JSON.parse(value) as { right: boolean }] as const] : [];
-    });
-    // The lesson's first question has been withdrawn, so a miss there is not listed.
-    const missed = answers.filter(([name, { right }]) => !right && !name.startsWith('raft-one-leader/start'));
-    await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
-    await expect(page.locator('.missed')).toHaveCount(missed.length);
-  });
+      await arrive(page, '#/');
+      await upload(page, 'progress.json', file);
+      await expect(page.getByText('progress in 1 lesson and 1 lesson of your own')).toBeVisible();
+      // Another text under the same id is added beside the first.
+      await page.reload();
+      await upload(page, 'progress.json', edited(file));
+      await expect(page.getByText('Imported')).toBeVisible();
+      await page.reload();
+      expect(lessonsIn(await exported(page))).toEqual([edited(markdown), markdown]);
+      if (release === '4cb0802') return;
+      await arrive(page, '#/lesson/raft-one-leader');
+      // Since 1.1.0, the saved position includes the move that was awaited.
+      const move = JSON.stringify(origin.localStorage).includes('/split?move=1') ? '?move=1' : '';
+      await expect.poll(() => placeOf(page)).toBe(`#/lesson/raft-one-leader/split${move}`);
+      await arrive(page, '#/end/raft-one-leader');
+      const answers = origin.localStorage.flatMap(({ name, value }) => {
+        if (name === 'parley.answers')
+          return Object.entries(JSON.parse(value) as Record<string, { right: boolean }>);
+        const [, question] = name.split('parley.answers/');
+        return question ? [[question, JSON.parse(value) as { right: boolean }] as const] : [];
+      });
+      // The lesson's first question has been withdrawn, so a miss there is not listed.
+      const missed = answers.filter(
+        ([name, { right }]) => !right && !name.startsWith('raft-one-leader/start'),
+      );
+      await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
+      await expect(page.locator('.missed')).toHaveCount(missed.length);
+    },
+  );
 
-  test(`a presentation begun with ${release} keeps its votes`, async ({ page }) => {
+  test(`a presentation begun with ${release} keeps its votes`, tier, async ({ page }) => {
     await arrive(page, '#/notices');
     await page.evaluate((items) => void Object.assign(sessionStorage, items), presenting);
     await arrive(page, '#/lesson/raft-log-repair/nap?beat=3');

@@ -17,3 +17,7 @@ export function fixture<T>(release: string, name: string): T {
   const bytes = readFileSync(path);
   return JSON.parse(String(path.endsWith('.br') ? brotliDecompressSync(bytes) : bytes)) as T;
 }
+
+/** Adds the options of a browser test to each release. CI takes the newest and the oldest, and the slow tier those between. */
+export const withTiers = (all: readonly string[]): readonly (readonly [string, { tag: string[] }])[] =>
+  all.map((release, i) => [release, { tag: i === 0 || i === all.length - 1 ? [] : ['@slow'] }]);

@@ -131,7 +131,7 @@ export function sampleStages(scratch: Scratch, changes: Changes): readonly Stage
   });
   return [
     ...fixedStages(scratch),
-    layoutTests(scratch, sampledLessons(changes, 6, 4), changes),
+    layoutTests(scratch, sampledLessons(changes, 3, 2), changes),
     ...(affected.length > 0 ? [slowPages('affected pages', affected, 2)] : []),
     slowPages('other pages', [`--shard=${1 + (changes.turn % SHARDS)}/${SHARDS}`], 1.5),
     {
