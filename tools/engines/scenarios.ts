@@ -138,9 +138,13 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
     await page.click('button', 'Present');
     await page.see('.lab-presentation [data-tearable]');
     const [a, b] = [await page.see(node('S3')), await page.see(node('S4'))];
-    const x = (middleOf(a).x + middleOf(b).x) / 2;
-    const drawn = { left: x, top: a.top, right: x + 8, bottom: a.bottom };
-    await page.mouse({ x, y: drawn.top }, 'down', middleOf(drawn), { x: drawn.right, y: drawn.bottom });
+    // Along the gap between the two rows.
+    const y = (middleOf(a).y + middleOf(b).y) / 2;
+    const drawn = { left: a.left - 30, top: y - 2, right: a.right + 150, bottom: y + 2 };
+    await page.mouse({ x: drawn.left, y: drawn.top }, 'down', middleOf(drawn), {
+      x: drawn.right,
+      y: drawn.bottom,
+    });
     const line = await page.see('.cut-preview-stroke');
     // Firefox includes the stroke's width in the box.
     assert.ok(overhang(line, drawn) < 30, 'the line is not at the pointer');
