@@ -6,7 +6,7 @@ import type { Inline, Lesson } from '../../course/lesson/lesson.ts';
 import type { Rect } from '../../views/ui/placing.ts';
 import { Popover } from '../../views/ui/Popover.tsx';
 import { entryHref, type GlossaryEntry } from './glossary.ts';
-import { lessonTerms } from './lesson-terms.ts';
+import { lessonTerms, spansOf } from './lesson-terms.ts';
 import './term-link.css';
 
 /** Renders a piece of text with its terms linked, using `draw` for each part. Undefined if it has no terms. */
@@ -15,7 +15,7 @@ export type TermRenderer = (piece: Inline, draw: (part: Inline) => ReactNode) =>
 export function termRenderer(lesson: Lesson, Link = TermLink): TermRenderer {
   const terms = lessonTerms(glossary, lesson);
   return (piece, draw) =>
-    terms.get(piece)?.map(({ text, meanings }, i) => {
+    spansOf(terms, piece)?.map(({ text, meanings }, i) => {
       const part = draw(piece.kind === 'text' ? { ...piece, text } : piece);
       return meanings.length === 0 ? (
         <Fragment key={i}>{part}</Fragment>

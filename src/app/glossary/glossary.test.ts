@@ -5,8 +5,9 @@ import { readGlossary } from '../../../tools/course/glossary-file.ts';
 import { lessonsOnFile } from '../../../tools/course/lessons-on-file.ts';
 import type { Inline } from '../../course/lesson/lesson.ts';
 import { parseLesson } from '../../course/lesson/parser/parse.ts';
+import { splitAtFirstSentence } from '../../playback/player/stop-cue.ts';
 import { meaningsIn } from './glossary.ts';
-import { lessonTerms } from './lesson-terms.ts';
+import { lessonTerms, spansOf } from './lesson-terms.ts';
 
 it('keeps every entry of the file, under an id of its own', () => {
   expect(new Set(glossary.map(({ id }) => id)).size).toBe(
@@ -62,6 +63,21 @@ it('links marked terms and the first mention of jargon, but not everyday words, 
     'PREPARE: prepare.pbft',
     'quorums: quorum',
   ]);
+});
+
+it('links jargon on both sides of the break after a stop’s first sentence', () => {
+  const parsed = parseLesson(
+    `---\nid: a\ntitle: A\nprotocol: pbft\n---\n\n## A\n\nIt needs a quorum. Each signs a digest here.\n`,
+  );
+  if (!parsed.ok) throw new Error(parsed.problems[0]!.message);
+  const terms = lessonTerms(glossary, parsed.lesson);
+  expect(
+    splitAtFirstSentence([...terms.keys()]).map(([half]) =>
+      spansOf(terms, half!)!
+        .map(({ text, meanings }) => (meanings.length > 0 ? `[${text}]` : text))
+        .join(''),
+    ),
+  ).toEqual(['It needs a [quorum].', ' Each signs a [digest] here.']);
 });
 
 it('locates a mistake in the file', () => {

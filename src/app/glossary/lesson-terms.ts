@@ -1,5 +1,6 @@
 /** Finds the words of a lesson that open a definition. */
 import { type Block, type Inline, type Lesson, textsIn } from '../../course/lesson/lesson.ts';
+import type { LinePart } from '../../playback/player/stop-cue.ts';
 import { type GlossaryEntry, meaningsIn, termKey } from './glossary.ts';
 
 /** A part of a piece of text. It has no meanings if it is not a term. */
@@ -68,4 +69,18 @@ export function lessonTerms(
       keep(piece, [mention(piece.text)]);
   }
   return found;
+}
+
+/** The spans of a piece, which may be half of one in `terms`. */
+export function spansOf(
+  terms: ReadonlyMap<Inline, readonly TermSpan[]>,
+  piece: LinePart,
+): readonly TermSpan[] | undefined {
+  if (!piece.cut) return terms.get(piece);
+  let start = -piece.cut.at;
+  return terms.get(piece.cut.whole)?.flatMap(({ text, meanings }) => {
+    const shared = text.slice(Math.max(0, -start), Math.max(0, piece.text.length - start));
+    start += text.length;
+    return shared === '' ? [] : [{ text: shared, meanings }];
+  });
 }

@@ -21,15 +21,18 @@ export const isTelling = ({ whatIf }: Step, { answers, stopNumber }: StopOutline
 /** Whether the lead could announce that result. One that sets up a move of the reader's has to come before it. */
 export const leadTells = (step: Step, stop: CuedStop): boolean => isTelling(step, stop) && !stop.invitations;
 
+/** A piece of a line. Each half of one that was split has the `whole`, and its offset in that. */
+export type LinePart = Inline & { readonly cut?: { readonly whole: Inline; readonly at: number } };
+
 export function splitAtFirstSentence(
   text: readonly Inline[],
-): readonly [first: readonly Inline[], rest: readonly Inline[]] {
+): readonly [first: readonly LinePart[], rest: readonly LinePart[]] {
   for (const [i, piece] of text.entries()) {
     const end = piece.kind === 'text' ? piece.text.search(SENTENCE_BREAK) : -1;
     if (piece.kind === 'text' && end >= 0)
       return [
-        [...text.slice(0, i), { ...piece, text: piece.text.slice(0, end) }],
-        [{ ...piece, text: piece.text.slice(end) }, ...text.slice(i + 1)],
+        [...text.slice(0, i), { ...piece, text: piece.text.slice(0, end), cut: { whole: piece, at: 0 } }],
+        [{ ...piece, text: piece.text.slice(end), cut: { whole: piece, at: end } }, ...text.slice(i + 1)],
       ];
   }
   return [text, []];
