@@ -1,5 +1,6 @@
 /** Presentation mode: legibility, the presenter view, vote counting and memory use. */
-import { expect, type Page } from '@playwright/test';
+import { type Browser, expect, type Page } from '@playwright/test';
+import { fullyLoaded } from './fully-loaded.ts';
 import {
   arrive,
   navigate,
@@ -445,7 +446,8 @@ test('a long presentation does not leak memory @slow', async ({ page }) => {
   }).toPass({ timeout: 120_000 });
 });
 
-test('a presentation key pressed before its code has loaded takes effect afterward', async ({ browser }) => {
+/** Opens a lesson, and holds back the presentation's code until `press` is done. */
+async function pressEarly(browser: Browser, press: (page: Page) => Promise<void>): Promise<Page> {
   // A new context has an empty cache.
   const page = await browser.newPage();
   let letCome = (): void => undefined;
@@ -462,14 +464,39 @@ test('a presentation key pressed before its code has loaded takes effect afterwa
   });
   await arrive(page, '#/lesson/raft-diverging-logs');
   await expect(page.locator('.figure-main [data-node]').first()).toBeVisible();
-  await page.keyboard.press('h');
+  await press(page);
   await expect.poll(() => isHeld).toBe(true);
   await expect(page.locator('.presentation-screen')).toHaveCount(0);
   letCome();
-  await expect(page.locator('.presentation-screen')).toBeVisible();
+  return page;
+}
+
+async function closeEarly(page: Page): Promise<void> {
   // Other chunks may still be on their way.
   await page.unrouteAll({ behavior: 'ignoreErrors' });
   await page.context().close();
+}
+
+test('a presentation key pressed before its code has loaded takes effect afterward', async ({ browser }) => {
+  const page = await pressEarly(browser, ({ keyboard }) => keyboard.press('h'));
+  await expect(page.locator('.presentation-screen')).toBeVisible();
+  await closeEarly(page);
+});
+
+test('a key that pressed a button before that code has loaded does not act again', async ({ browser }) => {
+  const page = await pressEarly(browser, async (early) => {
+    await early.evaluate(() =>
+      addEventListener('keydown', ({ key }) =>
+        document.body.setAttribute('data-keys', `${document.body.dataset.keys ?? ''}${key} `),
+      ),
+    );
+    await early.getByRole('button', { name: /^(Next|Skip)$/ }).press('Enter');
+  });
+  await fullyLoaded(page);
+  await page.keyboard.press('h');
+  await expect(page.locator('.presentation-screen')).toBeVisible();
+  await expect(page.locator('body')).toHaveAttribute('data-keys', 'Enter h ');
+  await closeEarly(page);
 });
 
 test('two rounds of votes fit below two figures of generals', async ({ page }) => {

@@ -83,6 +83,11 @@ const isNeededByList = ({ key, ctrlKey, metaKey }: KeyboardEvent, { options }: H
     ? /^(Arrow(Up|Down)|Enter)$/.test(key)
     : !/^\S$/.test(key) || [...options].some(({ text }) => text.toLowerCase().startsWith(key.toLowerCase())));
 
+/** Whether the focused control does something of its own with the key. */
+const isUsedBy = (target: Element, key: string): boolean =>
+  movesWithin(target, key) ||
+  ((key === ' ' || key === 'Enter' || key === 'Backspace') && target.closest(PRESSABLE) !== null);
+
 function keepsOut(event: KeyboardEvent, shortcut: Shortcut): boolean {
   const target = event.target instanceof Element ? event.target : document.body;
   const passesList = target.matches('select') && !isNeededByList(event, target);
@@ -104,11 +109,7 @@ function keepsOut(event: KeyboardEvent, shortcut: Shortcut): boolean {
   if (event.key === ' ' && target.matches('input[type=checkbox]'))
     return !target.matches('[role=switch]') || !isFocusFromPointer();
   if (event.key === ' ' && isFocusFromPointer() && !target.closest(CHOICE)) return false;
-  if (movesWithin(target, event.key)) return true;
-  return (
-    (event.key === ' ' || event.key === 'Enter' || event.key === 'Backspace') &&
-    target.closest(PRESSABLE) !== null
-  );
+  return isUsedBy(target, event.key);
 }
 
 /** The active shortcut lists, in priority order. */
@@ -161,8 +162,11 @@ export function useEarlyKey(): () => void {
   const isOver = useRef(false);
   useEffect(() => {
     const keep = (event: KeyboardEvent): void => {
-      const isText = event.target instanceof Element && event.target.closest(TEXT) !== null;
-      if (!isOver.current && !event.defaultPrevented && !isText) early.current = event;
+      const { target, key } = event;
+      // The replay has no target, so a key that a control has used would act twice.
+      const isUsed =
+        target instanceof Element && (target.closest(`input, ${TEXT}`) !== null || isUsedBy(target, key));
+      if (!isOver.current && !event.defaultPrevented && !isUsed) early.current = event;
     };
     window.addEventListener('keydown', keep);
     return () => window.removeEventListener('keydown', keep);
