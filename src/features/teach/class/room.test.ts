@@ -1,5 +1,5 @@
 /** The lecturer's room in storage, and votes on faults. */
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { stubClassPage } from '../../../../tools/testing/class-page.ts';
 import { fakeTime } from '../../../../tools/testing/fake-time.ts';
 import { stubLocalStorage } from '../../../../tools/testing/local-storage.ts';
@@ -48,6 +48,8 @@ it('gives a room of 0.9.0 one time of opening, so that its totals stay together'
   const saved = { code: 'BCDFG', key: '0'.repeat(24), showsCode: true, revealed: [] };
   const items = stubLocalStorage({ 'parley.class': JSON.stringify(saved) });
   const opened = Date.now();
+  vi.setSystemTime(opened);
+  onTestFinished(() => void vi.useRealTimers());
   onStorage({ key: 'parley.class' });
   vi.setSystemTime(opened + 60_000);
   onStorage({ key: 'parley.class' });
