@@ -34,9 +34,9 @@ export interface VrHistory extends ServiceHistory, LossHistory {
   readonly prepared: Readonly<Record<string, Prepared>>;
 }
 
-/** A client's retry that a later view logs at the same op-number is another entry. */
-const isSameEntry = (a: Entry | undefined, b: Entry): boolean =>
-  a !== undefined && a.client === b.client && a.seq === b.seq && a.view === b.view;
+/** A request is the same operation whichever view logged it. */
+const isSameOperation = (a: Entry | undefined, b: Entry): boolean =>
+  a !== undefined && a.client === b.client && a.seq === b.seq;
 
 const isBefore = ({ epoch, view }: Committed, laterEpoch: number, laterView: number): boolean =>
   epoch === laterEpoch ? view <= laterView : epoch < laterEpoch;
@@ -51,7 +51,7 @@ function omitted(
   if (started === undefined) return [];
   // Delayed messages can start a view after its successor. That is harmless, because it can never commit.
   return committed.slice(1).flatMap((one, i) =>
-    isBefore(one, was.state.epoch, started) && !isSameEntry(is.state.log.at(i + 1), one.request)
+    isBefore(one, was.state.epoch, started) && !isSameOperation(is.state.log.at(i + 1), one.request)
       ? {
           index: i + 1,
           says: `View ${started} starts without ${one.request.command}, which was committed at op-number ${i + 1}.`,
@@ -74,8 +74,8 @@ function withLostOperations(past: VrHistory, event: RunEvent): VrHistory {
     to: committed.length,
     status: 'committed at op-number',
     committedAt: (n) => committed.at(n)?.request,
-    holds: ({ log }, n) => isSameEntry(log.at(n), committed.at(n)!.request),
-    // The published state transfer shortens a log before it fetches the rest, so only another entry counts.
+    holds: ({ log }, n) => isSameOperation(log.at(n), committed.at(n)!.request),
+    // The published state transfer shortens a log before it fetches the rest, so only another operation counts.
     hadToKeep: ({ epoch, lastNormal, log }, n) =>
       n <= log.length && isBefore(committed.at(n)!, epoch, lastNormal),
   });
