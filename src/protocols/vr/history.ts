@@ -41,32 +41,37 @@ const isSameOperation = (a: Entry | undefined, b: Entry): boolean =>
 const isBefore = ({ epoch, view }: Committed, laterEpoch: number, laterView: number): boolean =>
   epoch === laterEpoch ? view <= laterView : epoch < laterEpoch;
 
-/** The committed operations that are missing from a view that starts in this step. */
-function omitted(
-  { committed }: VrHistory,
+/** Compares a view that starts in this step with the committed operations. */
+function withStartedView(
+  past: VrHistory,
   { fired }: RunEvent,
   { was, is }: Change<Node<ReplicaState>>,
-): readonly EntryLoss[] {
+): VrHistory {
   const started = fired.flatMap(({ notes }) => notes).find(({ what }) => what === 'leads')?.at;
-  if (started === undefined) return [];
-  // Delayed messages can start a view after its successor. That is harmless, because it can never commit.
-  return committed.slice(1).flatMap((one, i) =>
-    isBefore(one, was.state.epoch, started) && !isSameOperation(is.state.log.at(i + 1), one.request)
-      ? {
-          index: i + 1,
-          says: `View ${started} starts without ${one.request.command}, which was committed at op-number ${i + 1}.`,
-        }
-      : [],
-  );
+  if (started === undefined) return past;
+  let { committed, omissions } = past;
+  for (const [i, one] of past.committed.slice(1).entries()) {
+    // Delayed messages can start a view after its successor. That is harmless, because it can never commit.
+    if (!isBefore(one, was.state.epoch, started)) continue;
+    const [index, kept] = [i + 1, is.state.log.at(i + 1)];
+    if (kept && isSameOperation(kept, one.request)) {
+      // The pictures tell copies apart by their views, and this is now the copy that counts.
+      if (kept.view !== one.request.view)
+        committed = committed.cut(i).append({ ...one, request: kept }, ...committed.slice(index + 1));
+    } else if (!omissions.some((loss) => loss.index === index)) {
+      const says = `View ${started} starts without ${one.request.command}, which was committed at op-number ${index}.`;
+      omissions = [...omissions, { index, says }];
+    }
+  }
+  return committed === past.committed && omissions === past.omissions
+    ? past
+    : { ...past, committed, omissions };
 }
 
 function withLostOperations(past: VrHistory, event: RunEvent): VrHistory {
   const change = changedServer<Node<ReplicaState>>(event);
   if (!change) return past;
-  const more = omitted(past, event, change).filter(
-    ({ index }) => !past.omissions.some((one) => one.index === index),
-  );
-  const now = more.length > 0 ? { ...past, omissions: [...past.omissions, ...more] } : past;
+  const now = withStartedView(past, event, change);
   if (change.is.state.log.extends(change.was.state.log)) return now;
   const { committed } = past;
   const losses = lostCopies<ReplicaState>(event, {

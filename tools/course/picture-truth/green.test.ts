@@ -1,6 +1,6 @@
 /** Whatever is drawn as committed, chosen or decided and is then lost raises a violation, and the published rules never raise one. */
 import fc from 'fast-check';
-import { describe, expect } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { type Action, linksBetween } from '../../../src/engine/action.ts';
 import { benignFaults, enabled, faults } from '../../../src/engine/enabled.ts';
 import type { Protocol } from '../../../src/engine/protocol.ts';
@@ -18,6 +18,7 @@ import type { Moment } from '../../../src/simulator/timeline/timeline.ts';
 import { NO_MARKS } from '../../../src/views/shared/subject/marks.ts';
 import { cellAt, knows, readLogs } from '../../../src/views/shared/value/entries.ts';
 import { testRandomRuns } from '../../testing/random-runs.ts';
+import { runOf as runOfScene, scenesOf } from '../../testing/scenes.ts';
 
 const KINDS = [
   'play',
@@ -234,4 +235,22 @@ describe.each(protocols)('$id', (protocol) => {
         expect(withGreen).toBeGreaterThanOrEqual(Math.floor(count / 10));
       },
     );
+});
+
+it('keeps a VR operation green when a new view takes the same request from an older one', () => {
+  const protocol = protocols.find(({ id }) => id === 'vr')!;
+  const run = runOfScene(scenesOf(protocol).find(({ file }) => file.includes('same-request'))!);
+  const { moments } = run.branch;
+  const committed = moments.filter(({ world, history }) => protocol.commitment!.log(world, history).at(1));
+  expect(committed.at(-1)).toBe(latest(run));
+  for (const moment of committed) {
+    const { logs, entriesAt } = readLogs({ ...protocol, moment }, NO_MARKS);
+    const green = [...logs.keys()].filter((node) => entriesAt(node, 1)[0]?.marks.includes('committed'));
+    expect(green, `moment ${moment.index}`).toContain('S3');
+    for (const node of green) expect(entriesAt(node, 1)[0]!.marks).not.toContain('conflict');
+    expect(standingOf(contextAt(run, moment.index), { node: 'S3', position: 1 }).isCommitted).toBe(true);
+  }
+  expect(readLogs({ ...protocol, moment: latest(run) }, NO_MARKS).entriesAt('S1', 1)).toMatchObject([
+    { text: 'a', epoch: 0, marks: expect.arrayContaining(['committed']) as unknown },
+  ]);
 });
