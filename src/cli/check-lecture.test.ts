@@ -51,6 +51,15 @@ it('counts the time of a demonstration', async () => {
   });
 });
 
+it.each([
+  ['', /^1 item, \d+ minutes$/],
+  ['to=two', /^1 item, at most \d+ minutes$/],
+  ['from=two', /^1 item, at most \d+ minutes$/],
+  ['to=two time=3m', /^1 item, 3 minutes$/],
+])('says whether it knows the time of an earlier edition’s demonstration with %j', async (words, summary) => {
+  expect((await check(`## {demo=figure-8 release=1.3.0 ${words}}`)).summary).toMatch(summary);
+});
+
 it('checks the claims of a contained lesson', async () => {
   const body = `## {step=own-a/the-first-step time=3m}\n~~~lesson own-a\n${readFileSync('src/features/editor/gallery/empty.md', 'utf8')}~~~`;
   expect(await check(body)).toMatchObject({ exitCode: EXIT.ok, summary: '1 item, 3 minutes' });
