@@ -103,6 +103,19 @@ for (const [name, width, height] of [
     expect(found.get('not-found')).toBeUndefined();
   });
 
+test('a page that cannot be shown says so in the title of the tab', async ({ page }) => {
+  await page.goto('./#/');
+  for (const [hash, title] of [
+    ['#/join', 'This site has no rooms'],
+    ['#/nothing', 'Page not found'],
+    ['#/lectures/nothing/present', 'This lecture could not be opened'],
+    ['#/build/nothing', 'Page not found'],
+  ] as const) {
+    await navigate(page, hash);
+    await expect(page).toHaveTitle(`${title} · Parley`);
+  }
+});
+
 test('Course opens the list of lessons, and Teach presents the chosen lesson @ci', async ({ page }) => {
   await page.goto('./#/practice');
   const navigation = page.getByRole('navigation', { name: 'Main navigation' });

@@ -20,6 +20,7 @@ import { PhoneVotingContext } from '../app/presentation/phone-voting.ts';
 import { phoneVoting } from './lazy-voting.ts';
 import { ShareContext } from '../app/dialogs/share-context.ts';
 import { type AnyLessonRoute, restoreFrameLink } from '../stored/links/restore-link.ts';
+import { NoticePage } from '../app/shell/NoticePage.tsx';
 
 type LessonPageOf<Of> = Fetched<LoadedLesson & { readonly route: Of }>;
 
@@ -141,14 +142,13 @@ const lessonPageFor = ({ page }: AnyLessonRoute): LessonPageOf<AnyLessonRoute> =
 /** Shown instead of a page that does not exist. */
 function NotFound({ why }: { readonly why: string }): ReactElement {
   return (
-    <main className="error-page" id="main">
-      <h1>Page not found</h1>
+    <NoticePage title="Page not found">
       <p role="alert">{why}</p>
       <UpdateOffer />
       <p>
         <a href="#/">Go to the home page</a>
       </p>
-    </main>
+    </NoticePage>
   );
 }
 
@@ -158,8 +158,7 @@ const reopen = (): void => void dispatchEvent(new HashChangeEvent('hashchange'))
 /** Shown when a page throws, so that the rest of the app stays reachable. */
 function PageError({ error }: { readonly error: Error }): ReactElement {
   return (
-    <main className="error-page" id="main">
-      <h1>Something went wrong</h1>
+    <NoticePage title="Something went wrong">
       <p role="alert">{error.message}</p>
       <p>
         Your saved work is not affected. <a href="#/">Go to the home page</a>, or{' '}
@@ -167,6 +166,6 @@ function PageError({ error }: { readonly error: Error }): ReactElement {
           reopen the last good state
         </button>
       </p>
-    </main>
+    </NoticePage>
   );
 }

@@ -15,6 +15,7 @@ import { partsUsedAt } from './offline-parts.ts';
 import { leaveCacheToJoin } from './uncached-join.ts';
 import { ClientsApart } from '../views/figures/network/clients-apart.ts';
 import type { AnyLessonRoute } from '../stored/links/restore-link.ts';
+import { NoticePage } from '../app/shell/NoticePage.tsx';
 
 const SideBySidePage = fetched(
   async () => (await import('../features/comparisons/side-by-side/SideBySidePage.tsx')).SideBySidePage,
@@ -161,24 +162,22 @@ function Lab(props: { readonly protocol: Protocol; readonly route: LabRoute }): 
 
 function NoExercises(): ReactElement {
   return (
-    <main className="error-page" id="main">
-      <h1>This file has no programming exercises</h1>
+    <NoticePage title="This file has no programming exercises">
       <p>Open them on the Parley site that this file came from.</p>
       <p>
         <a href="#/">Go to the home page</a>
       </p>
-    </main>
+    </NoticePage>
   );
 }
 
 function NoClassServer(): ReactElement {
   return (
-    <main className="error-page" id="main">
-      <h1>This site has no rooms</h1>
+    <NoticePage title="This site has no rooms">
       <p>To join a class, scan the QR code on the projector or type the address beside it.</p>
       <p>
         <a href="#/">Go to the home page</a>
       </p>
-    </main>
+    </NoticePage>
   );
 }

@@ -1,6 +1,7 @@
 /** Loads a page together with its content. */
 import { type ReactElement, useEffect, useState } from 'react';
 import { LoadFailureNotice } from '../views/ui/lazy.tsx';
+import { NoticePage } from '../app/shell/NoticePage.tsx';
 
 /** Whether the app is embedded in an iframe. */
 export const isFramed = (): boolean => 'embed' in document.documentElement.dataset;
@@ -28,12 +29,11 @@ export function useLoaded<T>(
 /** Shown when a page's code cannot be fetched. */
 export function LoadFailure({ what }: { readonly what: string }): ReactElement {
   return (
-    <main className="error-page" id="main">
-      <h1>{`${what} could not be loaded`}</h1>
+    <NoticePage title={`${what} could not be loaded`}>
       <LoadFailureNotice />
       <p>
         <a href="#/">Go to the home page</a>
       </p>
-    </main>
+    </NoticePage>
   );
 }

@@ -4,6 +4,7 @@ import { Button } from '../../views/ui/Button.tsx';
 import { importSharedLesson } from '../own-lessons/own-lessons.ts';
 import { unpack } from '../../playback/links/short-link.ts';
 import { UpdateOffer } from '../shell/UpdateOffer.tsx';
+import { NoticePage } from '../shell/NoticePage.tsx';
 
 /** `link` is the part after `#/s/`. */
 export function ShortPage({ link }: { readonly link: string }): ReactElement | null {
@@ -17,8 +18,7 @@ export function ShortPage({ link }: { readonly link: string }): ReactElement | n
   }, [found]);
   if (found.ok) return null;
   return (
-    <main className="error-page" id="main">
-      <h1>This link cannot be read</h1>
+    <NoticePage title="This link cannot be read">
       <p role="alert">
         {found.why === 'newer'
           ? 'It was created by a newer version of Parley. Reload the page to update. If that does not help, ask the sender for the long link.'
@@ -30,6 +30,6 @@ export function ShortPage({ link }: { readonly link: string }): ReactElement | n
         {found.why === 'newer' && <Button onClick={() => window.location.reload()}>Reload</Button>}{' '}
         <a href="#/">Go to the home page</a>
       </p>
-    </main>
+    </NoticePage>
   );
 }

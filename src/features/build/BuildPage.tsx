@@ -5,6 +5,7 @@ import { exerciseCalled, exercises } from './logic/index.ts';
 import { LoadFailureNotice, Loading } from '../../views/ui/lazy.tsx';
 import { StageScreen } from './StageScreen.tsx';
 import { stageIn } from './work/work-store.ts';
+import { NoticePage } from '../../app/shell/NoticePage.tsx';
 
 export function BuildPage({
   path: [id = 'raft', stageId, linked],
@@ -17,22 +18,20 @@ export function BuildPage({
   }, [id]);
   if (exercise === 'failed')
     return (
-      <main className="error-page" id="main">
-        <h1>This exercise could not be loaded</h1>
+      <NoticePage title="This exercise could not be loaded">
         <LoadFailureNotice />
-      </main>
+      </NoticePage>
     );
   if (!exercise && Object.hasOwn(exercises, id)) return <Loading />;
   const stage = exercise && stageIn(exercise, stageId);
   if (exercise && stage) return <Opened {...{ exercise, stage, linked }} />;
   return (
-    <main className="error-page" id="main">
-      <h1>Page not found</h1>
+    <NoticePage title="Page not found">
       <p role="alert">{`There is no ${exercise ? 'stage' : 'exercise'} called “${(exercise ? stageId! : id).slice(0, 40)}”.`}</p>
       <p>
         <a href={exercise ? `#/build/${id}` : '#/build'}>Go to the exercise</a>
       </p>
-    </main>
+    </NoticePage>
   );
 }
 

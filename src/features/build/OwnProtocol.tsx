@@ -8,6 +8,7 @@ import { Loading } from '../../views/ui/lazy.tsx';
 import { withFigure } from '../../app/workbench/NetworkFigure.tsx';
 import { protocolOnPage } from './page-protocol.ts';
 import { workIn } from './work/saved-work.ts';
+import { NoticePage } from '../../app/shell/NoticePage.tsx';
 
 async function load(id: string): Promise<Protocol> {
   const [exercise, work] = [await exerciseCalled(id), workIn(id)];
@@ -42,12 +43,11 @@ export function OwnProtocol({ exercise, page }: Props): ReactElement {
   if (protocol === undefined) return <Loading />;
   if (typeof protocol !== 'string') return page(protocol);
   return (
-    <main className="error-page" id="main">
-      <h1>Your code cannot run</h1>
+    <NoticePage title="Your code cannot run">
       <p role="alert">{protocol}</p>
       <p>
         <a href={`#/build/${encodeURIComponent(exercise)}`}>Go to the editor</a>
       </p>
-    </main>
+    </NoticePage>
   );
 }

@@ -5,6 +5,7 @@ import { type LoadedLesson, withRuns } from '../../app/course/loaded-lesson.ts';
 import { LESSON_NOT_FOUND, ownLesson } from '../../app/own-lessons/own-lessons.ts';
 import { createLessonChecker } from './lesson-checker.ts';
 import type { CheckOutcome } from './check-text.ts';
+import { NoticePage } from '../../app/shell/NoticePage.tsx';
 
 export interface OwnLessonPageProps {
   readonly id: string;
@@ -44,8 +45,7 @@ export function OwnLessonPage({ id, page }: OwnLessonPageProps): ReactElement {
   if (found.is === 'here') return page(found.loaded);
   const problems = found.is === 'broken' ? found.outcome.problems : [];
   return (
-    <main className="error-page" id="main">
-      <h1>{HEADINGS[found.is]}</h1>
+    <NoticePage title={HEADINGS[found.is]}>
       {found.is === 'none' && <p role="alert">{LESSON_NOT_FOUND}</p>}
       {found.is === 'unavailable' && (
         <p role="alert">A part of Parley did not load. Check your connection, and reload the page.</p>
@@ -65,7 +65,7 @@ export function OwnLessonPage({ id, page }: OwnLessonPageProps): ReactElement {
           {found.is === 'none' ? 'Go to your lessons' : 'Open it in the editor'}
         </a>
       </p>
-    </main>
+    </NoticePage>
   );
 }
 

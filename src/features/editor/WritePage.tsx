@@ -8,6 +8,7 @@ import { StartPage } from './StartPage.tsx';
 import { createEditedLesson, type EditedLesson } from './edited-lesson.ts';
 import { lessonToEdit } from './lesson-to-edit.ts';
 import { LESSON_NOT_FOUND, saveLesson, newId, type OwnLesson } from '../../app/own-lessons/own-lessons.ts';
+import { NoticePage } from '../../app/shell/NoticePage.tsx';
 import './editor.css';
 
 const OTHER_EDITION = 'This is a copy of today’s edition, which may differ from the one that you came from.';
@@ -37,20 +38,18 @@ export function WritePage({ own: id, step, stop }: Omit<RouteOf<'write'>, 'page'
   if (id === undefined) return <StartPage onImported={bring} />;
   if (own === 'failed')
     return (
-      <main className="error-page" id="main">
-        <h1>This lesson could not be copied</h1>
+      <NoticePage title="This lesson could not be copied">
         <LoadFailureNotice />
-      </main>
+      </NoticePage>
     );
   if (own === 'none')
     return (
-      <main className="error-page" id="main">
-        <h1>Page not found</h1>
+      <NoticePage title="Page not found">
         <p role="alert">{LESSON_NOT_FOUND}</p>
         <p>
           <a href="#/write">Go to your lessons</a>
         </p>
-      </main>
+      </NoticePage>
     );
   if (!own) return <Loading />;
   const origin = editionIn(id) && OTHER_EDITION;

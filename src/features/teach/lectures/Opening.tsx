@@ -2,6 +2,7 @@
 import { type ReactElement, useState } from 'react';
 import { Loading } from '../../../views/ui/lazy.tsx';
 import { useAsync } from '../../../app/shell/useAsync.ts';
+import { NoticePage } from '../../../app/shell/NoticePage.tsx';
 
 /** `load` runs once. */
 export function Opening<T>({
@@ -15,12 +16,11 @@ export function Opening<T>({
   const { value, error } = useAsync(first);
   if (error === undefined) return value === undefined ? <Loading /> : children(value);
   return (
-    <main className="error-page" id="main">
-      <h1>This lecture could not be opened</h1>
+    <NoticePage title="This lecture could not be opened">
       <p role="alert">{error}</p>
       <p>
         <a href="#/lectures">Go to the lectures</a>
       </p>
-    </main>
+    </NoticePage>
   );
 }

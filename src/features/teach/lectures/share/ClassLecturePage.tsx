@@ -6,6 +6,7 @@ import { lectureAddress } from '../address.ts';
 import { Opening } from '../Opening.tsx';
 import { PresentLink } from '../PresentLink.tsx';
 import { type ClassLecture, importClassLecture } from './class-lecture.ts';
+import { NoticePage } from '../../../../app/shell/NoticePage.tsx';
 
 export function ClassLecturePage({ secret }: { readonly secret: string }): ReactElement {
   // The address bar may be on the projector.
@@ -20,8 +21,7 @@ function Imported({ of: { key, warnings, path } }: { readonly of: ClassLecture }
   }, [key, path, isReady]);
   if (isReady) return <Loading />;
   return (
-    <main className="error-page" id="main">
-      <h1>Before you present</h1>
+    <NoticePage title="Before you present">
       {warnings.map((warning) => (
         <p key={warning} role="alert">
           {warning}
@@ -38,6 +38,6 @@ function Imported({ of: { key, warnings, path } }: { readonly of: ClassLecture }
           Edit
         </a>
       </p>
-    </main>
+    </NoticePage>
   );
 }
