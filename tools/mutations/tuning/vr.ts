@@ -500,6 +500,11 @@ export const mutations: readonly Mutation[] = [
         from: 'number => quorumOf(self.members.length);',
         to: 'number => Math.floor((self.members.length - 1) / 2) + 1;',
       },
+      {
+        file: 'view-change.ts',
+        from: 'inForce(c, quorumOf, LOG_COUNTS)(c.self.members.length)',
+        to: 'inForce(c, quorumOf, LOG_COUNTS)(c.self.members.length - 1)',
+      },
     ],
     witness: {
       nodes: { server: 4, client: 1 },
