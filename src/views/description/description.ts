@@ -142,7 +142,7 @@ function panelsInWords({
 const valencyInWords = (reachable: readonly string[]): string =>
   reachable.length > 1 ? 'bivalent' : reachable.map((value) => `${value}-valent`).join('');
 
-function cubeInWords({ initialStates, values }: Valency): string[] {
+function cubeInWords({ initialStates, values, hasCoin }: Valency): string[] {
   const corners = grouped(
     initialStates.map(({ inputs, reachable }) => [inputs.join(' '), valencyInWords(reachable)]),
   );
@@ -151,6 +151,7 @@ function cubeInWords({ initialStates, values }: Valency): string[] {
       valency ? `The inputs ${inputs.join('; ')} are ${valency}.` : [],
     ),
     ...(values.length > 0 ? [`This round began with ${values.join(' ')}.`] : []),
+    ...(hasCoin ? ['Coin flips are on.'] : []),
   ];
 }
 
