@@ -122,10 +122,11 @@ export const retryRules = {
     then: giveUp,
   }),
 
+  // The copies of an equivocating proposer share this timer, and only one of them may have a value.
   'PR.3w': onTimer('backoff', {
     cite: PROGRESS,
     when: (c) => !leads(c),
-    then: (c) => forwardToLeader(c, c.self.own!),
+    then: (c) => (c.self.own === null ? [] : forwardToLeader(c, c.self.own)),
   }),
 
   'PR.3b': onTimer('backoff', {

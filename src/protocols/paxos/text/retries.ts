@@ -41,7 +41,10 @@ export const retryText: RuleText<typeof retryRules> = {
   },
   'PR.3w': {
     says: 'A proposer that is not the leader forwards its value again instead of retrying.',
-    narrate: ({ id, after }) => `${id} forwards ${after.own} to the leader, ${after.leader}.`,
+    narrate: ({ id, after }) =>
+      after.own === null
+        ? `${id} has no value to forward.`
+        : `${id} forwards ${after.own} to the leader, ${after.leader}.`,
   },
   'PR.3b': {
     says: 'After the back-off, start a higher ballot.',
