@@ -13,7 +13,7 @@ import { markupAt, wordsOfEvents, wordsOfExplanations } from '../../../tools/tes
 import type { Protocol } from '../../engine/protocol.ts';
 import { workloadOf } from '../../playback/lab/workload.ts';
 import { allProtocols } from '../../protocols/index.ts';
-import { act, advance, latest } from '../../simulator/drivers/run.ts';
+import { act, advance, forkRun, latest } from '../../simulator/drivers/run.ts';
 import { userActionsOf, writeUserActions } from '../../simulator/timeline/user-actions.ts';
 import { completeViewModel } from '../../views/shared/drawing/complete-view-model.ts';
 import { loadWithFigure } from '../course/loaded-lesson.ts';
@@ -32,19 +32,26 @@ const BROKEN_TEXT = /.{0,80}(undefined|NaN|\[object).{0,40}/;
 
 /** Makes runs that prefer the items not yet taken. `itemOf` says which offers count as the same item. */
 function createSweep(protocol: Protocol, below: Dice, itemOf: (offer: Offer) => string) {
-  const [offered, taken] = [new Set<string>(), new Set<string>()];
+  /** Each item, with a way to take it at a moment that offered it. */
+  const offered = new Map<string, () => Promise<void>>();
+  const taken = new Set<string>();
   const workload = workloadOf(protocol);
 
-  async function playRun({ run, name }: NamedSetup): Promise<void> {
-    const { index: start, world } = latest(run);
+  function nextOffer({ run, name }: NamedSetup, start: number): Offer {
+    advanceSome(run, 80, below, workload);
+    const [offers, { index }] = [offersIn(run, below), latest(run)];
+    const fresh = offers.filter((offer) => !taken.has(itemOf(offer)));
+    for (const offer of fresh)
+      offered.set(itemOf(offer), () => playRun({ run: forkRun(run, index, 0), name }, start, offer));
+    return randomOffer(fresh.length > 0 ? fresh : offers, below);
+  }
+
+  async function playRun({ run, name }: NamedSetup, start = latest(run).index, only?: Offer): Promise<void> {
+    const { world } = latest(run);
     try {
       let index = start;
-      for (let left = ACTIONS_PER_RUN; left > 0; left--) {
-        advanceSome(run, 80, below, workload);
-        const offers = offersIn(run, below);
-        for (const offer of offers) offered.add(itemOf(offer));
-        const fresh = offers.filter((offer) => !taken.has(itemOf(offer)));
-        const offer = randomOffer(fresh.length > 0 ? fresh : offers, below);
+      for (let left = only ? 1 : ACTIONS_PER_RUN; left > 0; left--) {
+        const offer = only ?? nextOffer({ run, name }, start);
         ({ index } = act(run, offer.action));
         taken.add(itemOf(offer));
       }
@@ -69,11 +76,12 @@ function createSweep(protocol: Protocol, below: Dice, itemOf: (offer: Offer) => 
     }
   }
 
-  const missing = (): readonly string[] => [...offered].filter((item) => !taken.has(item));
+  const missing = (): readonly string[] => [...offered.keys()].filter((item) => !taken.has(item));
   /** Returns the items that were taken. */
   return async (setups: readonly (() => NamedSetup)[]): Promise<readonly string[]> => {
     for (const open of setups) await playRun(open());
     for (let i = 0; i < EXTRA_RUNS && missing().length > 0; i++) await playRun(setups[i % setups.length]!());
+    for (const item of missing()) await offered.get(item)!();
     expect(missing(), 'offered, but never taken').toEqual([]);
     return [...taken].sort();
   };
