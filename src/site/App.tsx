@@ -20,7 +20,7 @@ import { PhoneVotingContext } from '../app/presentation/phone-voting.ts';
 import { phoneVoting } from './lazy-voting.ts';
 import { ShareContext } from '../app/dialogs/share-context.ts';
 import { type AnyLessonRoute, restoreFrameLink } from '../stored/links/restore-link.ts';
-import { NoticePage } from '../app/shell/NoticePage.tsx';
+import { NoticePage } from '../app/workbench/NoticePage.tsx';
 
 type LessonPageOf<Of> = Fetched<LoadedLesson & { readonly route: Of }>;
 

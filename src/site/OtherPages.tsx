@@ -15,7 +15,7 @@ import { partsUsedAt } from './offline-parts.ts';
 import { leaveCacheToJoin } from './uncached-join.ts';
 import { ClientsApart } from '../views/figures/network/clients-apart.ts';
 import type { AnyLessonRoute } from '../stored/links/restore-link.ts';
-import { NoticePage } from '../app/shell/NoticePage.tsx';
+import { NoticePage } from '../app/workbench/NoticePage.tsx';
 
 const SideBySidePage = fetched(
   async () => (await import('../features/comparisons/side-by-side/SideBySidePage.tsx')).SideBySidePage,

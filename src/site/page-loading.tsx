@@ -1,7 +1,7 @@
 /** Loads a page together with its content. */
 import { type ReactElement, useEffect, useState } from 'react';
 import { LoadFailureNotice } from '../views/ui/lazy.tsx';
-import { NoticePage } from '../app/shell/NoticePage.tsx';
+import { NoticePage } from '../app/workbench/NoticePage.tsx';
 
 /** Whether the app is embedded in an iframe. */
 export const isFramed = (): boolean => 'embed' in document.documentElement.dataset;

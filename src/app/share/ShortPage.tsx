@@ -4,7 +4,7 @@ import { Button } from '../../views/ui/Button.tsx';
 import { importSharedLesson } from '../own-lessons/own-lessons.ts';
 import { unpack } from '../../playback/links/short-link.ts';
 import { UpdateOffer } from '../shell/UpdateOffer.tsx';
-import { NoticePage } from '../shell/NoticePage.tsx';
+import { NoticePage } from '../workbench/NoticePage.tsx';
 
 /** `link` is the part after `#/s/`. */
 export function ShortPage({ link }: { readonly link: string }): ReactElement | null {

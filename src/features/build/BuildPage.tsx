@@ -5,7 +5,7 @@ import { exerciseCalled, exercises } from './logic/index.ts';
 import { LoadFailureNotice, Loading } from '../../views/ui/lazy.tsx';
 import { StageScreen } from './StageScreen.tsx';
 import { stageIn } from './work/work-store.ts';
-import { NoticePage } from '../../app/shell/NoticePage.tsx';
+import { NoticePage } from '../../app/workbench/NoticePage.tsx';
 
 export function BuildPage({
   path: [id = 'raft', stageId, linked],

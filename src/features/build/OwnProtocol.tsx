@@ -8,7 +8,7 @@ import { Loading } from '../../views/ui/lazy.tsx';
 import { withFigure } from '../../app/workbench/NetworkFigure.tsx';
 import { protocolOnPage } from './page-protocol.ts';
 import { workIn } from './work/saved-work.ts';
-import { NoticePage } from '../../app/shell/NoticePage.tsx';
+import { NoticePage } from '../../app/workbench/NoticePage.tsx';
 
 async function load(id: string): Promise<Protocol> {
   const [exercise, work] = [await exerciseCalled(id), workIn(id)];

@@ -5,7 +5,7 @@ import { type LoadedLesson, withRuns } from '../../app/course/loaded-lesson.ts';
 import { LESSON_NOT_FOUND, ownLesson } from '../../app/own-lessons/own-lessons.ts';
 import { createLessonChecker } from './lesson-checker.ts';
 import type { CheckOutcome } from './check-text.ts';
-import { NoticePage } from '../../app/shell/NoticePage.tsx';
+import { NoticePage } from '../../app/workbench/NoticePage.tsx';
 
 export interface OwnLessonPageProps {
   readonly id: string;

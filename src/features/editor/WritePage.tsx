@@ -8,7 +8,7 @@ import { StartPage } from './StartPage.tsx';
 import { createEditedLesson, type EditedLesson } from './edited-lesson.ts';
 import { lessonToEdit } from './lesson-to-edit.ts';
 import { LESSON_NOT_FOUND, saveLesson, newId, type OwnLesson } from '../../app/own-lessons/own-lessons.ts';
-import { NoticePage } from '../../app/shell/NoticePage.tsx';
+import { NoticePage } from '../../app/workbench/NoticePage.tsx';
 import './editor.css';
 
 const OTHER_EDITION = 'This is a copy of today’s edition, which may differ from the one that you came from.';

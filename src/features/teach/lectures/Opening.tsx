@@ -2,7 +2,7 @@
 import { type ReactElement, useState } from 'react';
 import { Loading } from '../../../views/ui/lazy.tsx';
 import { useAsync } from '../../../app/shell/useAsync.ts';
-import { NoticePage } from '../../../app/shell/NoticePage.tsx';
+import { NoticePage } from '../../../app/workbench/NoticePage.tsx';
 
 /** `load` runs once. */
 export function Opening<T>({

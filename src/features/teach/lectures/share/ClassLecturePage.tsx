@@ -6,7 +6,7 @@ import { lectureAddress } from '../address.ts';
 import { Opening } from '../Opening.tsx';
 import { PresentLink } from '../PresentLink.tsx';
 import { type ClassLecture, importClassLecture } from './class-lecture.ts';
-import { NoticePage } from '../../../../app/shell/NoticePage.tsx';
+import { NoticePage } from '../../../../app/workbench/NoticePage.tsx';
 
 export function ClassLecturePage({ secret }: { readonly secret: string }): ReactElement {
   // The address bar may be on the projector.

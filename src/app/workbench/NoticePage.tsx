@@ -1,6 +1,6 @@
 /** A page that only says something, such as why the wanted one cannot be shown. */
 import type { ReactElement, ReactNode } from 'react';
-import { useTitle } from '../workbench/hooks.ts';
+import { useTitle } from './hooks.ts';
 
 interface NoticePageProps {
   /** Its heading, and the title of the tab. */
