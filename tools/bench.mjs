@@ -21,7 +21,7 @@ if (files.length === 0) {
 }
 
 /** These time the source in Node.js, so they only remove its types. tsx would add a call to each named function. */
-const IN_NODE = /\/(engine|seek|pbft|mutations|tactics|reach|progress|sheet|valency|evidence)\./;
+const IN_NODE = /\/(engine|seek|pbft|mutations|tactics|reach|progress|sheet|valency)\./;
 
 let failed = 0;
 for (const file of files) {
