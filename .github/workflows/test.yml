@@ -39,7 +39,7 @@ jobs:
 
   slow:
     runs-on: ubuntu-24.04
-    timeout-minutes: 180
+    timeout-minutes: 300
     env:
       SAMPLE: ${{ (github.event_name == 'pull_request' || (github.event_name == 'push' && github.ref_type == 'branch')) && '--sample' || '' }}
     steps:
