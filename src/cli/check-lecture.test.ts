@@ -53,8 +53,8 @@ it('counts the time of a demonstration', async () => {
 
 it.each([
   ['', /^1 item, \d+ minutes$/],
-  ['to=two', /^1 item, at most \d+ minutes$/],
-  ['from=two', /^1 item, at most \d+ minutes$/],
+  ['to=two', /^1 item, \d+ minutes without from= and to=$/],
+  ['from=two', /^1 item, \d+ minutes without from= and to=$/],
   ['to=two time=3m', /^1 item, 3 minutes$/],
 ])('says whether it knows the time of an earlier edition’s demonstration with %j', async (words, summary) => {
   expect((await check(`## {demo=figure-8 release=1.3.0 ${words}}`)).summary).toMatch(summary);

@@ -73,8 +73,8 @@ function libraryOf({ lessons }: Lecture, known: KnownLessons): LessonLibrary<Les
 interface CheckedTarget {
   /** Its default time. */
   readonly seconds: number;
-  /** That time includes stops which the item may leave out. */
-  readonly mayBeShorter?: boolean;
+  /** That time is of the whole target, which `from=` or `to=` may shorten or extend. */
+  readonly ignoresRange?: boolean;
   readonly places?: readonly string[];
 }
 
@@ -115,7 +115,7 @@ async function checkTarget(
       warn(
         `the stops of release ${item.release ?? UNRECORDED[0]} are not checked here; the builder checks them`,
       );
-    return { seconds: released.seconds, mayBeShorter: (item.from ?? item.to) !== undefined };
+    return { seconds: released.seconds, ignoresRange: (item.from ?? item.to) !== undefined };
   }
   if (kind === 'step') {
     const { lesson, index } = await findStep(currentPlace(item), lessons);
@@ -172,13 +172,13 @@ export async function checkLecture(
   const warnings = [...(await changeWarnings(lecture, sections, library)), ...notices];
   const places = new Map<string, readonly string[]>();
   let seconds = 0;
-  let bound = '';
+  let caveat = '';
   for (const [i, item] of lecture.items.entries()) {
     const { line, body } = sections[i]!;
     try {
       const usual = await checkTarget(item, library, (message) => warnings.push(problemAt(line, 1, message)));
       seconds += item.seconds ?? (item.kind === 'page' ? lecture.pageSeconds : undefined) ?? usual.seconds;
-      if (usual.mayBeShorter && item.seconds === undefined) bound = 'at most ';
+      if (usual.ignoresRange && item.seconds === undefined) caveat = ' without from= and to=';
       if (usual.places) places.set(item.id, usual.places);
     } catch (error) {
       problems.push(problemAt(line, 1, messageOf(error)));
@@ -208,7 +208,7 @@ export async function checkLecture(
     places,
     problems: inOrder(problems),
     warnings: inOrder(warnings),
-    summary: `${plural(sections.length, 'item')}, ${bound}${plural(Math.round(seconds / 60), 'minute')}`,
+    summary: `${plural(sections.length, 'item')}, ${plural(Math.round(seconds / 60), 'minute')}${caveat}`,
     exitCode: syntax.length > 0 ? EXIT.invalid : problems.length > 0 ? EXIT.failed : EXIT.ok,
   };
 }
