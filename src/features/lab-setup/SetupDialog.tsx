@@ -6,7 +6,7 @@ import type { Options, World } from '../../engine/world.ts';
 import { stateModelOf } from '../../protocols/kit/states/model.ts';
 import { Button } from '../../views/ui/Button.tsx';
 import { Dialog } from '../../views/ui/Dialog.tsx';
-import type { Lab } from '../../app/lab/open-lab.ts';
+import { type Lab, startingWorld } from '../../app/lab/open-lab.ts';
 import { ClusterFields } from './ClusterFields.tsx';
 import { type Draft, draftOf, networkOptionsOf, startOptionsOf } from './draft.ts';
 import { NetworkFields } from './NetworkFields.tsx';
@@ -45,7 +45,7 @@ function previewOf({ protocol, scenario, seed }: Lab, options: Options | undefin
 export function SetupDialog({ lab, onStart, onClose }: SetupDialogProps): ReactElement {
   const { protocol } = lab;
   const form = useRef<HTMLFormElement>(null);
-  const [draft, setDraft] = useState(() => drafts.get(lab) ?? draftOf(lab));
+  const [draft, setDraft] = useState(() => drafts.get(lab) ?? draftOf(lab, startingWorld(lab)));
   const { nodes, options, rows } = draft;
   const wanted = useMemo(
     () => startOptionsOf(protocol, { nodes, options, rows }),

@@ -4,7 +4,7 @@ import type { Protocol, Scenario } from '../../engine/protocol.ts';
 import type { Options, World } from '../../engine/world.ts';
 import { boundsOf, protocolOptionsOf } from '../../playback/player/scenario.ts';
 import { type Grid, type StateModel, stateModelOf } from '../../protocols/kit/states/model.ts';
-import { type Lab, startingWorld } from '../../app/lab/open-lab.ts';
+import type { Lab } from '../../app/lab/open-lab.ts';
 import { cleanTypedCell, decodeGrid, encodeGrid, isBlank } from '../../playback/lab/grid.ts';
 import { cutsOf, MAX_LATENCY } from '../../playback/lab/network-options.ts';
 
@@ -43,9 +43,8 @@ export const optionFieldsOf = (protocol: Protocol, scenario: Scenario, options: 
       ]),
   );
 
-export function draftOf(lab: Lab): Draft {
-  const { protocol, scenario, seed, options } = lab;
-  const world = startingWorld(lab);
+/** The form for a lab that started from `world`. */
+export function draftOf({ protocol, scenario, seed, options }: Lab, world: World): Draft {
   const { latencyMin, latencyMax, loss, duplication } = world.network;
   const state = options['lab.state'];
   return {

@@ -8,7 +8,7 @@ import { allProtocols, protocolCalled } from '../../protocols/index.ts';
 import { pbft } from '../../protocols/pbft/pbft.ts';
 import { raftStates } from '../../protocols/raft/states/model.ts';
 import { questionsAt } from '../../features/lab-setup/ask/questions.ts';
-import { openingLab } from '../../app/lab/open-lab.ts';
+import { openingLab, startingWorld } from '../../app/lab/open-lab.ts';
 import { type OpenRun, openRun } from './open-run.ts';
 import { draftOf, networkOptionsOf, networkProblem, startOptionsOf } from '../../features/lab-setup/draft.ts';
 import { cutsOf } from './network-options.ts';
@@ -64,7 +64,7 @@ test('an untouched form reproduces every scenario', async () => {
           userActions: '',
         }),
       );
-      const draft = draftOf(lab);
+      const draft = draftOf(lab, startingWorld(lab));
       const start = startOptionsOf(protocol, draft);
       const name = `${protocol.id}/${scenario.id}`;
       expect(start, name).toBeDefined();
