@@ -28,7 +28,9 @@ const SEED = Number(process.env.PARLEY_SWEEP_SEED ?? 1);
 const ACTIONS_PER_RUN = 5;
 /** The most runs that may be added in order to reach items that are rarely on offer. */
 const EXTRA_RUNS = 200;
-const BROKEN_TEXT = /.{0,80}(undefined|NaN|\[object).{0,40}/;
+/** PBFT has a null request, and Raft's pseudocode shows a vote that is null. */
+const BROKEN_WORD = /undefined|NaN|\[object|(?!^null$)(?<!votedFor (?:is|←) )\bnull\b(?! request)/;
+const BROKEN_TEXT = new RegExp(`.{0,80}(${BROKEN_WORD.source}).{0,40}`);
 
 /** Makes runs that prefer the items not yet taken. `itemOf` says which offers count as the same item. */
 function createSweep(protocol: Protocol, below: Dice, itemOf: (offer: Offer) => string) {
@@ -65,7 +67,7 @@ function createSweep(protocol: Protocol, below: Dice, itemOf: (offer: Offer) => 
       ];
       expect(
         shown
-          .filter((text) => /undefined|NaN|\[object/.test(text))
+          .filter((text) => BROKEN_WORD.test(text))
           .map((text) => BROKEN_TEXT.exec(text)![0])
           .join('\n'),
       ).toBe('');
