@@ -5,8 +5,8 @@ const NO_OP = ['no-op-first', 'no-op-one-entry'];
 export const MASKED_IN: Readonly<Record<string, readonly string[]>> = {
   // The pre-vote has already set the timer.
   'raft/candidate-no-timer': ['plain-pre-vote'],
-  // Each server has its own length, or the delays of the pre-vote separate the candidates.
-  'raft/fixed-timeout': ['own-lengths', 'plain-pre-vote'],
+  // Each server has its own length.
+  'raft/fixed-timeout': ['own-lengths'],
   // A needless timeout only starts a pre-vote, which the others refuse.
   'raft/heartbeat-leaves-timer': STICKY,
   'raft/leader-times-out': STICKY,
