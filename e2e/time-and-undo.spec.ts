@@ -1,6 +1,6 @@
 /** The reader controls time, and can undo anything. */
 import { expect, type Page } from '@playwright/test';
-import { navigate, node, openLesson, stayInWindow, test, visitLab } from './helpers.ts';
+import { navigate, node, openLesson, settled, stayInWindow, test, visitLab } from './helpers.ts';
 import { button } from './lecture-helpers.ts';
 
 const time = (page: Page) => page.getByTestId('time');
@@ -145,11 +145,14 @@ test('the presenter and the class read the same verdict on two runs', async ({ p
   await page.keyboard.press('ControlOrMeta+z');
   for (const one of [presenter, page]) await expect(one.locator('.what-if')).toHaveCount(0);
 
-  // Esc cancels a drag, and nothing else.
+  // Esc cancels a drag, and nothing else. The picture changes its size after Undo, later than the text.
+  await settled(page);
   await node(page, 'A2').first().hover();
   await page.mouse.down();
   await page.mouse.move(20, 400, { steps: 4 });
+  await expect(page.locator('.cut-preview')).toBeVisible();
   await page.keyboard.press('Escape');
+  await expect(page.locator('.cut-preview')).toHaveCount(0);
   await page.mouse.up();
   await expect(page.locator('.presentation')).toBeVisible();
 
